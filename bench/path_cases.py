@@ -14,6 +14,7 @@ from random import Random
 from typing import NamedTuple
 
 from supportable.errors import Place
+from supportable.facts.conditions import All, Always, Any, Condition, Count, Every, Not, Order, Same, Some
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
@@ -22,7 +23,6 @@ from supportable.plan.path.works import Choice, Records, Unit, Works
 from supportable.plan.search_space import Requirements, SearchSpace, changed
 from supportable.policy.clauses import Citation, Clause, Document, Level, Pack, Tier
 from supportable.policy.compile import compile_pack, listings_of
-from supportable.policy.conditions import All, Always, Any, Condition, Count, Every, Not, Order, Same, Some
 from supportable.policy.evaluate import evaluate
 
 WHOLE = {

@@ -16,13 +16,13 @@ import json
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from supportable.facts.conditions import All, Always, Condition, InMatrix, Is, Matrix, Not, Order, Present, Row, holds
+from supportable.facts.conditions import Any as AnyOf
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import Pack
-from supportable.policy.conditions import All, Always, Condition, InMatrix, Is, Matrix, Not, Order, Present, Row, holds
-from supportable.policy.conditions import Any as AnyOf
 from supportable.policy.evaluate import evaluate
 
 HOLDS, FAILS, OPEN = "holds", "fails", "open"

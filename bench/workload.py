@@ -12,12 +12,12 @@ from itertools import product
 from random import Random
 
 from supportable.errors import Place
+from supportable.facts.conditions import All, Any, Condition, InMatrix, Is, Matrix, Not, Order, Row
 from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Source, Unknown
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE
 from supportable.policy.clauses import Citation, Clause, Document, Level, Pack, Tier
-from supportable.policy.conditions import All, Any, Condition, InMatrix, Is, Matrix, Not, Order, Row
 
 SCALARS = tuple(name for name, field in FIELDS.items() if field.listing is None and field.kind in ("name", "integer", "boolean"))
 NAMES = tuple(name for name in SCALARS if FIELDS[name].kind == "name")

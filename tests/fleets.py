@@ -9,12 +9,7 @@ from itertools import product
 from hypothesis import HealthCheck, Phase, given, settings
 
 from strategies import DOCUMENT, SOURCE, TIERS, VALUES, clause
-from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
-from supportable.facts.fact import ABSENT, Absent, Known
-from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.facts.truth import Truth
-from supportable.policy.clauses import Clause, Pack
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     OPERATORS,
     All,
     Always,
@@ -32,6 +27,11 @@ from supportable.policy.conditions import (
     Same,
     Some,
 )
+from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
+from supportable.facts.fact import ABSENT, Absent, Known
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.truth import Truth
+from supportable.policy.clauses import Clause, Pack
 
 
 def drawn(strategy, number: int) -> list:

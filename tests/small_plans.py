@@ -8,6 +8,7 @@ from __future__ import annotations
 from random import Random
 
 from strategies import SOURCE, TIERS, TOP, VALUES, clause, of_listing
+from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Same, Some
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -16,7 +17,6 @@ from supportable.plan.cost_model import LOOK, Model, Move, Price, Rule, Work
 from supportable.plan.search_space import LOOKED, Requirements, SearchSpace
 from supportable.policy.clauses import Level, Pack
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Same, Some
 from supportable.verdict.undecided import with_placeholders
 
 CHOICES_MAX = 300

@@ -7,13 +7,13 @@ from functools import lru_cache
 from hypothesis import strategies as st
 
 from supportable.errors import Place
+from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Same, Some
 from supportable.facts.dates import UNDATED, Dates
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Known, Source, Unknown
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Citation, Clause, Document, Level, Pack, Tier
-from supportable.policy.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Same, Some
 
 VALUES = {
     "workload.release": ["5.5", "2003", "2007", "2019"],

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from supportable.cli.commands import FORMATS, top_commands
 from supportable.evidence.readers import READERS, open_reader
+from supportable.facts.conditions import OPERATORS
 from supportable.policy.clauses import CONFIDENCES, KINDS
-from supportable.policy.conditions import OPERATORS
 from supportable.policy.parse_conditions import _FORMS
 
 ROOT = Path(__file__).parents[1]

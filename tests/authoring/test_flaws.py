@@ -16,11 +16,11 @@ from supportable.authoring.table_flaws import table_flaws
 from supportable.authoring.ways_out import ways_out
 from supportable.authoring.witnesses import clause_of, deployment_from, find
 from supportable.errors import Place
+from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.facts.dates import Dates
 from supportable.facts.fact import ABSENT
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.clauses import Citation, Clause, Pack, YieldsTo, fields_read, select
-from supportable.policy.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.policy.evaluate import evaluate
 
 PACK, BACK, MODE, VIRTUAL = "workload.service_pack", "cluster.failback", "workload.cluster_mode", "nodes.virtual"

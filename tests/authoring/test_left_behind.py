@@ -9,9 +9,9 @@ from judgements import clause, document, pack
 from shipped import shipped_packs
 from supportable.authoring.left_behind import left_behind
 from supportable.authoring.reading_flaws import tables_without_releases
+from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
 from supportable.facts.dates import Dates
 from supportable.facts.truth import FALSE, UNKNOWN
-from supportable.policy.conditions import Every, InMatrix, Is, Matrix, Row
 from supportable.policy.looked_for import LookedFor
 from supportable.policy.upkeep import Kept, Upkeep
 

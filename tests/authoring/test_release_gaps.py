@@ -6,9 +6,9 @@ from judgements import clause, document, pack
 from supportable.authoring.flaws import NOTE
 from supportable.authoring.lint import _wordless
 from supportable.authoring.release_gaps import release_gaps
+from supportable.facts.conditions import All, Every, InMatrix, Is, Matrix, Row, Some
 from supportable.facts.dates import Dates
 from supportable.facts.truth import UNKNOWN
-from supportable.policy.conditions import All, Every, InMatrix, Is, Matrix, Row, Some
 
 RELEASES = ("rhel-8", "rhel-9", "rhel-10")
 

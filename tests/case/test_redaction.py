@@ -10,10 +10,10 @@ import strategies
 from supportable.case.events import append
 from supportable.case.packets import same_findings
 from supportable.case.redaction import Redaction, fields_kept, names_of, redact_deployment, redact_event, without_secrets
+from supportable.facts.conditions import All, Any, Every, Is, Not, Present, Same, Some
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Absent, Known, Source, Unknown
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import All, Any, Every, Is, Not, Present, Same, Some
 from supportable.verdict.judge import judge
 
 TEXTS = {

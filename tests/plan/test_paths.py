@@ -10,6 +10,7 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from strategies import DAYS, DOCUMENT, SOURCE, TIERS, VALUES, clause, dates, deployments, packs
+from supportable.facts.conditions import Always, Any, Every, InMatrix, Is, Matrix, Not, Order, Row, Same, Some
 from supportable.facts.dates import day_from
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known
@@ -24,7 +25,6 @@ from supportable.plan.path.works import RUN, Works
 from supportable.plan.search_space import Requirements, SearchSpace
 from supportable.policy.clauses import Level, Pack, select
 from supportable.policy.compile import FALSE, UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack
-from supportable.policy.conditions import Always, Any, Every, InMatrix, Is, Matrix, Not, Order, Row, Same, Some
 from supportable.verdict.judge import Verdict, judge_by_reference
 
 sys.path.append(str(Folder(__file__).parents[2] / "bench"))

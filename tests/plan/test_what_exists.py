@@ -7,6 +7,7 @@ from itertools import product
 import pytest
 
 from shipped import shipped_packs
+from supportable.facts.conditions import holds
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, values_of
 from supportable.facts.fact import Known
 from supportable.facts.fields import FIELDS
@@ -14,7 +15,6 @@ from supportable.facts.truth import TRUE
 from supportable.plan.make import load_model
 from supportable.plan.search_space import Requirements, SearchSpace
 from supportable.policy.clauses import Level
-from supportable.policy.conditions import holds
 
 
 def exists(release: str, field: str, value: object) -> bool:

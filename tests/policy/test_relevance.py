@@ -6,10 +6,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from strategies import SOURCE, clause, deployments, packs
+from supportable.facts.conditions import InMatrix, Is, walk
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known
 from supportable.policy.compile import NOT_APPLICABLE, Compiled, compile_pack, listings_of
-from supportable.policy.conditions import InMatrix, Is, walk
 from supportable.policy.relevance import heads_of
 from supportable.verdict.judge import judge, judge_by_reference
 from supportable.verdict.words import tally

@@ -8,13 +8,13 @@ import pytest
 
 from strategies import DOCUMENT, TIERS, clause
 from supportable.evidence.readers.deployment_file import observe
+from supportable.facts.conditions import Always
 from supportable.facts.deployment import assemble
 from supportable.facts.truth import Truth
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import compile_pack, listings_of
-from supportable.policy.conditions import Always
 from supportable.policy.evaluate import evaluate
 from supportable.policy.parse_conditions import parse_condition
 

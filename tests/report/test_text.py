@@ -7,7 +7,7 @@ import pytest
 from judgements import ALL, LISTED, against, clause, deployment, judgement, nothing_known, pack
 from supportable.checking import standing
 from supportable.cli import main
-from supportable.policy.conditions import All, Present
+from supportable.facts.conditions import All, Present
 from supportable.report import html, markdown, text
 
 

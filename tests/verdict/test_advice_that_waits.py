@@ -2,7 +2,7 @@
 
 from judgements import CLAUSES, deployment, judgement, pack
 from supportable.checking import render
-from supportable.policy.conditions import Present
+from supportable.facts.conditions import Present
 
 ELSEWHERE = tuple(one._replace(id=one.id.replace("doc1", "doc2"), applies=Present("cluster.name")) for one in CLAUSES)
 

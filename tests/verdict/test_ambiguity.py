@@ -7,12 +7,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from strategies import DOCUMENT, SOURCE, TIERS, clause, deployments, packs
+from supportable.facts.conditions import Always, InMatrix, Is, Matrix, Order, Row
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack, listings_of
-from supportable.policy.conditions import Always, InMatrix, Is, Matrix, Order, Row
 from supportable.verdict.ambiguity import odd_facts_of, read_both_ways
 from supportable.verdict.deciding import assigned
 from supportable.verdict.judge import judge

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from strategies import DOCUMENT, TIERS, clause
+from supportable.facts.conditions import Always, Every, InMatrix, Is, Matrix, Present, Row
 from supportable.facts.deployment import Item, Listing, deployment_of
 from supportable.facts.fact import Known, Source
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.clauses import Level, Pack, YieldsTo, select
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import Always, Every, InMatrix, Is, Matrix, Present, Row
 from supportable.verdict.judge import judge
 
 MSCS = Is("cluster.service", ("mscs",))

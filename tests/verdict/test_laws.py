@@ -10,12 +10,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from strategies import DOCUMENT, MATRICES, SOURCE, TIERS, clause, completions, conditions, deployments, packs
+from supportable.facts.conditions import OPERATORS, All, Any, InMatrix, Is, Matrix, Not, Order, Present, Row
 from supportable.facts.deployment import deployment_of, reads_of
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import compile_pack, listings_of
-from supportable.policy.conditions import OPERATORS, All, Any, InMatrix, Is, Matrix, Not, Order, Present, Row
 from supportable.policy.evaluate import evaluate
 from supportable.verdict.deciding import assigned
 from supportable.verdict.ends import merged_ends

@@ -8,13 +8,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from strategies import DOCUMENT, TIERS, VALUES, clause, deployments, packs
+from supportable.facts.conditions import OPERATORS, All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Level, Pack, YieldsTo, select
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import OPERATORS, All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some
 from supportable.verdict.judge import judge, judge_by_reference
 from supportable.waivers.readings import PARTS, edited, other_readings, reaches
 from supportable.waivers.rewording import cost_of

@@ -10,11 +10,11 @@ from collections.abc import Iterable, Sequence
 from supportable.answer.parts import Passage
 from supportable.answer.questions import NEEDED, Needed
 from supportable.answer.when import fits
+from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, Pack, fields_in
 from supportable.policy.compile import TRUE, UNKNOWN
-from supportable.policy.conditions import Same, walk
 
 NAMING = (
     "cluster.service", "workload.product", "workload.release", "workload.topology", "nodes.os.release", "nodes.virtual", "nodes.hypervisor",

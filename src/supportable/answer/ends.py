@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping
 
 from supportable.answer.coverage import Judged, fields_required
 from supportable.answer.sentences import names_of
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Some, walk
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, fields_read
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Matrix, Some, walk
 from supportable.verdict.explain import Explainer, index_of
 
 NEVER = "9999-12-31"

@@ -8,6 +8,7 @@ from supportable.answer.coverage import Judged
 from supportable.answer.looks import Looks
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, Problem, Where
 from supportable.answer.sentences import Places, reads_that_fail
+from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import day_from
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ASKED, Absent
@@ -15,7 +16,6 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, Level, Offer, Pack, matrices_read
 from supportable.policy.compile import FALSE as FAILED
-from supportable.policy.conditions import Matrix, Row
 from supportable.policy.evaluate import Read, evaluate
 from supportable.verdict.expired_rows import endings
 from supportable.verdict.explain import Explainer

@@ -44,11 +44,11 @@ from supportable.answer.unreleased import only_announced, taken_for_released
 from supportable.answer.usual import AS_REQUIRED, AsRequired, Ordinary
 from supportable.answer.whatever import application_in_doubt, surely_failing
 from supportable.evidence.names import issuer_name
+from supportable.facts.conditions import Is, Order, Present, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, TRUE, Compiled
-from supportable.policy.conditions import Is, Order, Present, walk
 from supportable.verdict.judge import Judgement, judge
 
 QUESTIONS_MAX = 5

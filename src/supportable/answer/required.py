@@ -13,12 +13,12 @@ from supportable.answer.coverage import Judged
 from supportable.answer.ground import Ground
 from supportable.answer.looks import Looks
 from supportable.answer.suppose import put
+from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import conditions_read, fields_read
 from supportable.policy.compile import FALSE, UNKNOWN
-from supportable.policy.conditions import Is, Order, Present
 from supportable.verdict.deciding import candidate_values
 
 TRIES_MAX = 300

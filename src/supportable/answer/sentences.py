@@ -6,10 +6,10 @@ from collections.abc import Iterable, Sequence
 
 from supportable.answer.suppose import UNNAMED, is_supposed
 from supportable.evidence.names import issuer_name, name_of
+from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.policy.conditions import Is, Order, Present
 from supportable.policy.evaluate import Evaluation, Read
 from supportable.policy.sayings import filled
 

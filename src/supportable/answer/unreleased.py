@@ -13,9 +13,9 @@ from supportable.answer.ground import Ground
 from supportable.answer.parts import Assumed
 from supportable.answer.suppose import Supposed, put
 from supportable.answer.usual import AS_REQUIRED
+from supportable.facts.conditions import InMatrix, walk
 from supportable.policy.clauses import fields_read
 from supportable.policy.compile import TRUE, UNKNOWN
-from supportable.policy.conditions import InMatrix, walk
 
 UPDATES_MAX = 50
 """Up to this number an update is looked for that is not out yet."""

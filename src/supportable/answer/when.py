@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from supportable.facts.conditions import Order, holds
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.truth import Truth
-from supportable.policy.conditions import Order, holds
 
 KNOWN = "*"
 """Any value but none."""

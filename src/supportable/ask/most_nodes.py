@@ -7,8 +7,8 @@ from collections.abc import Callable, Sequence
 
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, SUPPORTED, Answer, Fine
 from supportable.ask.phrase import pattern_of
+from supportable.facts.conditions import Count, walk
 from supportable.policy.compile import Compiled
-from supportable.policy.conditions import Count, walk
 
 HOW_MANY = pattern_of(
     r"(?:how many|max(?:imum|\.)?(?: number of)?) (?:cluster )?(?:nodes|members|servers|hosts)|node limit|wie viele Knoten"

@@ -21,11 +21,11 @@ from supportable.ask.hearing import Heard
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_name
 from supportable.evidence.plain_values import UNNAMED_NODES, Answers, with_answers
+from supportable.facts.conditions import Count
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, values_of
 from supportable.facts.fact import Fact, Source
 from supportable.policy.clauses import Clause, conditions_read, fields_read
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN, Compiled
-from supportable.policy.conditions import Count
 from supportable.policy.evaluate import evaluate
 from supportable.policy.question import Question
 from supportable.search.query import Query

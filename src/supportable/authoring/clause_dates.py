@@ -6,8 +6,8 @@ wrong: a row that has ended still counts, because it rules out what it listed; a
 
 from __future__ import annotations
 
+from supportable.facts.conditions import Matrix, Row
 from supportable.policy.clauses import Clause, Pack, calendar_of
-from supportable.policy.conditions import Matrix, Row
 
 
 def standing(clause: Clause, pack: Pack, as_of: str, known: str) -> str:

@@ -13,12 +13,12 @@ from typing import NamedTuple
 
 from supportable.authoring.flaws import ERROR, NOTE, Flaw
 from supportable.authoring.witnesses import TRIES_MAX, Search, clause_of, fails, find, withstood
+from supportable.facts.conditions import All, Always, Condition, Is, Matrix, Not
 from supportable.facts.dates import NO_DAY
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.clauses import Clause, Pack, calendar_of, fields_read, matrices_read
-from supportable.policy.conditions import All, Always, Condition, Is, Matrix, Not
 
 FOREVER = ("", "9999-12-31")
 

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from supportable.authoring.flaws import NOTE, Flaw
 from supportable.authoring.ways_out import Start, in_words, shown, starts
 from supportable.authoring.witnesses import Question, Witness, deployment_from, withstood
+from supportable.facts.conditions import Any
 from supportable.facts.dates import NO_DAY, day_from
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
@@ -21,7 +22,6 @@ from supportable.plan.search import Planner, core_of
 from supportable.plan.search_space import NOBODY_SPEAKS, Requirements, SearchSpace
 from supportable.policy.clauses import Clause, Pack, calendar_of, select
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import Any
 from supportable.policy.evaluate import evaluate
 from supportable.verdict.judge import evaluate_clause
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Protocol
 
+from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import UNDATED
 from supportable.policy.clauses import Clause, Pack
-from supportable.policy.conditions import Matrix, Row
 
 ADDED, REMOVED, CHANGED = "added", "removed", "changed"
 

@@ -12,10 +12,10 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from supportable.authoring.witnesses import TRIES_MAX, Question, Witness, deployment_from, fails, withstood
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
 from supportable.facts.dates import day_from
 from supportable.policy.clauses import Clause, Level, Pack, calendar_of, select
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
 from supportable.verdict.judge import Verdict, judge
 
 DAYS_MAX = 150

@@ -14,14 +14,14 @@ from typing import Any
 from supportable.authoring.deployment_files import witness_file, witness_in_short
 from supportable.authoring.diff import ADDED, REMOVED, Change, Part
 from supportable.authoring.diff_effects import Effect, Effects
+from supportable.facts.conditions import All as _All
+from supportable.facts.conditions import Always, Condition, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some
+from supportable.facts.conditions import Any as _Any
 from supportable.facts.dates import Dates
 from supportable.facts.truth import Truth
 from supportable.pages.words import counted, filled
 from supportable.policy.clauses import Pack, YieldsTo
 from supportable.policy.condition_words import condition_lines
-from supportable.policy.conditions import All as _All
-from supportable.policy.conditions import Always, Condition, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some
-from supportable.policy.conditions import Any as _Any
 from supportable.verdict.judge import Verdict
 
 SCHEMA = "supportable/pack-diff/1"

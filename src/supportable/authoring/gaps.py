@@ -17,6 +17,7 @@ from supportable.answer.when import fits
 from supportable.authoring.possible_systems import OF_A_SYSTEM, is_possible
 from supportable.case.rehearsal import Gap, explore, support_gaps
 from supportable.case.rules import ACTS, VENDORS, Duty, State
+from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -24,7 +25,6 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.clauses import Clause, Pack, fields_read
 from supportable.policy.compile import NOT_APPLICABLE, Compiled, compile_pack, listings_of
 from supportable.policy.compile import TRUE as APPLIES
-from supportable.policy.conditions import Is
 from supportable.verdict.deciding import domains
 from supportable.verdict.judge import judge, outcome_of
 

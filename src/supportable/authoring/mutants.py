@@ -9,11 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from supportable.facts.dates import NO_DAY, day_from
-from supportable.facts.fields import FIELDS
-from supportable.facts.truth import FALSE, TRUE
-from supportable.policy.clauses import Clause, Pack
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -30,6 +26,10 @@ from supportable.policy.conditions import (
     Same,
     Some,
 )
+from supportable.facts.dates import NO_DAY, day_from
+from supportable.facts.fields import FIELDS
+from supportable.facts.truth import FALSE, TRUE
+from supportable.policy.clauses import Clause, Pack
 
 
 class Mutant(NamedTuple):

@@ -15,11 +15,11 @@ from datetime import datetime
 
 from supportable.authoring.life_cycle_products import PRODUCTS
 from supportable.authoring.life_cycles import OPENEOX, Cell, LeftOut, LifeCycle, named_release
+from supportable.facts.conditions import Is, Row
 from supportable.facts.dates import NO_DAY, is_day
 from supportable.files.yaml_checks import Problems, known_keys, near, needed
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.policy.clauses import Pack
-from supportable.policy.conditions import Is, Row
 
 SCHEMA = "https://docs.oasis-open.org/openeox/v1.0/schema/core.json"
 EARLIER_SCHEMA = "https://docs.oasis-open.org/openeox/eox-core/v1.0/schema/core.json"

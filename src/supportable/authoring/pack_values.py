@@ -13,11 +13,11 @@ from typing import Any
 from supportable.answer.sentences import cell_in_words
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
+from supportable.facts.conditions import Matrix, Row
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.policy.clauses import Clause, Pack
 from supportable.policy.condition_words import condition_lines
-from supportable.policy.conditions import Matrix, Row
 
 SCHEMA = "supportable/packs/1"
 

@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from supportable.checking import example_deployment
 from supportable.errors import DeploymentFileError, Problem, UsageError, nearest, reason_of
+from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Clause, Example, Pack
-from supportable.policy.conditions import Matrix
 from supportable.policy.load import check_documents, compiled_packs, load_packs, of_each, prepare
 from supportable.policy.packs import load_pack, pack_folders
 from supportable.policy.question import Question

@@ -8,12 +8,12 @@ from textwrap import wrap
 
 from supportable.authoring.clause_dates import row_dates, row_standing, rows_counting, standing
 from supportable.authoring.sentences import Covered
+from supportable.facts.conditions import InMatrix, Matrix, walk
 from supportable.facts.fields import collect_hint
 from supportable.files.yaml_nodes import Items, Node, Scalar
 from supportable.pages.words import filled
 from supportable.policy.clauses import Clause, Pack, fields_read
 from supportable.policy.condition_words import condition_lines
-from supportable.policy.conditions import InMatrix, Matrix, walk
 from supportable.verdict.words import CONFIDENCE_WORDS, cited
 
 

@@ -15,12 +15,12 @@ from supportable.answer.when import fits
 from supportable.authoring.flaws import Flaw
 from supportable.authoring.possible_systems import PRODUCT_OF
 from supportable.evidence.names import name_of
+from supportable.facts.conditions import Always, InMatrix, Is, Matrix, Order, Row, walk
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import Listed, Observation, Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, Truth
 from supportable.policy.clauses import Clause, Document, Pack, fields_read, matrices_read
-from supportable.policy.conditions import Always, InMatrix, Is, Matrix, Order, Row, walk
 from supportable.policy.evaluate import evaluate
 from supportable.policy.upkeep import Upkeep, kept_where
 

@@ -13,12 +13,12 @@ from typing import NamedTuple
 from supportable.answer.coverage import fields_required, is_life_cycle
 from supportable.authoring.flaws import NOTE, Flaw
 from supportable.evidence.names import name_of
+from supportable.facts.conditions import Always, Count, Is, Matrix, walk
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.clauses import Clause, Pack, fields_read, matrices_read
-from supportable.policy.conditions import Always, Count, Is, Matrix, walk
 from supportable.policy.evaluate import evaluate
 from supportable.policy.looked_for import LookedFor
 from supportable.verdict.judge import outcome_of

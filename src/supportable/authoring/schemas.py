@@ -10,9 +10,9 @@ import json
 from pathlib import Path
 from typing import Any
 
+from supportable.facts.conditions import OPERATORS
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.policy.clauses import CASE_CONDITIONS, CONFIDENCES, KINDS, MODALITIES, PARTIES, STANCES, Level
-from supportable.policy.conditions import OPERATORS
 from supportable.policy.parse_vocabulary import FIELD_KINDS
 
 Schema = dict[str, Any]

@@ -13,12 +13,12 @@ from itertools import product
 from supportable.authoring.flaws import ERROR, NOTE, Flaw
 from supportable.authoring.witnesses import Witness, clause_of
 from supportable.errors import Place
+from supportable.facts.conditions import InMatrix, Is, Matrix, Order, Row, holds
 from supportable.facts.dates import NO_DAY, day_after
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
-from supportable.policy.conditions import InMatrix, Is, Matrix, Order, Row, holds
 from supportable.verdict.deciding import domains
 
 BOXES_MAX = 20_000

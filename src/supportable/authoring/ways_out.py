@@ -12,10 +12,10 @@ from typing import NamedTuple
 
 from supportable.authoring.flaws import NOTE, Flaw
 from supportable.authoring.witnesses import Question, Witness, withstood
+from supportable.facts.conditions import All, Any, Condition, Is, Matrix, Order
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.policy.clauses import Clause, Pack, conditions_read
-from supportable.policy.conditions import All, Any, Condition, Is, Matrix, Order
 from supportable.verdict.deciding import FactRef
 
 WAYS_MAX = 4_000

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.errors import Place
+from supportable.facts.conditions import All, Any, Condition, Count, Matrix, Not, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Value, _Absent
 from supportable.facts.fields import LISTINGS
@@ -18,7 +19,6 @@ from supportable.policy.clauses import Citation, Clause, Pack
 from supportable.policy.compile import TRUE as HOLDS
 from supportable.policy.compile import UNKNOWN as OPEN
 from supportable.policy.compile import compile_pack
-from supportable.policy.conditions import All, Any, Condition, Count, Matrix, Not, walk
 from supportable.policy.evaluate import evaluate
 from supportable.verdict.deciding import Assignment, FactRef, domains
 

@@ -14,11 +14,11 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from supportable.case.events import Event
+from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, redacted, values_of
 from supportable.facts.fact import Fact, Known, Source, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.policy.clauses import Clause, fields_read
-from supportable.policy.conditions import Is, Matrix, walk
 
 Rules = Sequence[tuple[Clause, tuple[Matrix, ...]]]
 """The clauses of a policy, each with the tables of its pack."""

@@ -8,12 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+from supportable.facts.conditions import Is, Order, Present, Same, holds
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.cost_model import Model
 from supportable.plan.search_space import Atom
 from supportable.policy.clauses import Pack, conditions_read, fields_read
-from supportable.policy.conditions import Is, Order, Present, Same, holds
 
 CODES_KEPT = 1 << 17
 """Values of one field whose codes are remembered."""

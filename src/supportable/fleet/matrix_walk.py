@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from supportable.facts.conditions import Matrix
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.classes import Classes
-from supportable.policy.conditions import Matrix
 
 ENTRIES_MAX = 50_000
 """Beyond so many entries a matrix is better written out as a formula."""

@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
 from supportable.policy.clauses import Clause, Level, Pack, Tier, matrices_read
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
 
 LEVELS = tuple(Tier(id=level.word, label=level.word, level=level, why="") for level in sorted(Level, reverse=True))
 """The tiers of a joined pack: packs of one issuer may have different grades, and levels are what they have in common."""

@@ -12,14 +12,7 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple, Protocol
 
-from supportable.facts.fact import Value
-from supportable.facts.fields import FIELDS
-from supportable.facts.versions import VersionKey
-from supportable.fleet.matrix_walk import walk_of
-from supportable.fleet.rows import absent_column, complete_column
-from supportable.fleet.sql_dialects import Dialect, version_text
-from supportable.policy.classes import UNKNOWN_CLASS, Classes, classes_read
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -36,6 +29,13 @@ from supportable.policy.conditions import (
     Some,
     walk,
 )
+from supportable.facts.fact import Value
+from supportable.facts.fields import FIELDS
+from supportable.facts.versions import VersionKey
+from supportable.fleet.matrix_walk import walk_of
+from supportable.fleet.rows import absent_column, complete_column
+from supportable.fleet.sql_dialects import Dialect, version_text
+from supportable.policy.classes import UNKNOWN_CLASS, Classes, classes_read
 
 _DEPTH_MAX = 20
 _BITS_IN_WORD = 30

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.parts import Answer
+from supportable.facts.conditions import Always, walk
 from supportable.facts.dates import day_after
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.truth import UNKNOWN
@@ -26,7 +27,6 @@ from supportable.plan.search_space import NOBODY_SPEAKS, Requirement, Requiremen
 from supportable.plan.supposing import SETTINGS, Footing, latitude_of
 from supportable.policy.clauses import Level, matrices_read
 from supportable.policy.compile import Compiled
-from supportable.policy.conditions import Always, walk
 from supportable.verdict.deciding import FactRef
 
 OPENED_MAX = 5

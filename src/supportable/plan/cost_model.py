@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import NamedTuple
 
+from supportable.facts.conditions import Condition
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.policy.conditions import Condition
 
 
 class Price(NamedTuple):

@@ -9,13 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 
-from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS
-from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
-from supportable.plan.changing import Current
-from supportable.plan.search_space import KNOWN_MAX, Option, SearchSpace
-from supportable.policy.clauses import Pack
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -33,6 +27,12 @@ from supportable.policy.conditions import (
     Some,
     compare,
 )
+from supportable.facts.fact import ABSENT, Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
+from supportable.plan.changing import Current
+from supportable.plan.search_space import KNOWN_MAX, Option, SearchSpace
+from supportable.policy.clauses import Pack
 from supportable.verdict.deciding import FactRef
 
 

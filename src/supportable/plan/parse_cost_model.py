@@ -6,6 +6,7 @@ what a user's file says of one kind of work or one field replaces what the model
 
 from __future__ import annotations
 
+from supportable.facts.conditions import InMatrix, Is, walk
 from supportable.facts.dates import is_day
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
@@ -13,7 +14,6 @@ from supportable.files.yaml_checks import Problems, known_keys, near, needed
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.plan.cost_model import LOOK, UNUSUAL, Model, Move, Price, Rule, Work
 from supportable.plan.named_values import with_identifiers
-from supportable.policy.conditions import InMatrix, Is, walk
 from supportable.policy.parse_conditions import parse_condition, parse_test
 
 _TOP = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")

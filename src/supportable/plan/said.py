@@ -14,6 +14,7 @@ from supportable.answer.coverage import fields_required
 from supportable.answer.parts import LIMITED, NOT_COVERED, OPEN, SUPPORTED, Answer, Asked
 from supportable.answer.sentences import day_in_words, days_in_words, joined
 from supportable.evidence.names import issuer_name, name_of
+from supportable.facts.conditions import Is, walk
 from supportable.facts.dates import day_after
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
@@ -28,7 +29,6 @@ from supportable.plan.procedures import RELEASE, ROLE, SERVICE, SYSTEM
 from supportable.plan.steps import ALLOWED, KEPT, Obstacle, Step
 from supportable.plan.words import done_words, inside, named
 from supportable.policy.clauses import Level
-from supportable.policy.conditions import Is, walk
 
 NAMED_MAX = 4
 """So many nodes are named in a step; of more that are all there are, the number is."""

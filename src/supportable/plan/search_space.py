@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.errors import Place
+from supportable.facts.conditions import Condition, Is, Order, Present, Same, holds
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -20,7 +21,6 @@ from supportable.plan.cost_model import Model, Move, Price, Rule, family, reache
 from supportable.plan.latitude import OF_A_RELEASE, Latitude
 from supportable.policy.clauses import Citation, Clause, Level, Pack, Tier, conditions_read, fields_read
 from supportable.policy.compile import FALSE, UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled, Listings, Outcomes, compile_pack, listings_of
-from supportable.policy.conditions import Condition, Is, Order, Present, Same, holds
 from supportable.verdict.deciding import FactRef, candidate_values
 
 Atom = Is | Order | Present

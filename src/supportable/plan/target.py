@@ -11,13 +11,13 @@ from collections.abc import Mapping
 from supportable.answer.sentences import joined
 from supportable.errors import Place
 from supportable.evidence.names import name_of
+from supportable.facts.conditions import Always, Condition, Every, Is
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.plan.search_space import YOU
 from supportable.policy.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.compile import Compiled, compile_pack
-from supportable.policy.conditions import Always, Condition, Every, Is
 
 
 def wanted(values: Mapping[str, tuple[Value | _Absent, ...]]) -> Compiled:

@@ -10,10 +10,7 @@ from collections.abc import Iterator, Sequence
 from enum import IntEnum
 
 from supportable.errors import Place
-from supportable.facts.dates import NO_DAY, UNDATED, Dates, day_after
-from supportable.facts.fields import FIELDS
-from supportable.facts.tuples import NamedTuple
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Any,
     Condition,
@@ -30,6 +27,9 @@ from supportable.policy.conditions import (
     shared,
     walk,
 )
+from supportable.facts.dates import NO_DAY, UNDATED, Dates, day_after
+from supportable.facts.fields import FIELDS
+from supportable.facts.tuples import NamedTuple
 from supportable.policy.looked_for import LookedFor
 
 

@@ -13,12 +13,7 @@ from functools import lru_cache
 from types import CodeType
 from typing import Any as Anything
 
-from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS
-from supportable.facts.tuples import NamedTuple
-from supportable.policy.clauses import Clause, Pack
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -37,6 +32,11 @@ from supportable.policy.conditions import (
     conjuncts,
     holds,
 )
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT, Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.tuples import NamedTuple
+from supportable.policy.clauses import Clause, Pack
 
 FALSE, UNKNOWN, TRUE, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS = range(5)
 """Outcomes of a clause. Harmless: whether it applies is unknown, but where it does apply it holds."""

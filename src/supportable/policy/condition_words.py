@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from supportable.facts.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some
 from supportable.facts.fact import ABSENT
 from supportable.facts.truth import TRUE
-from supportable.policy.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some
 
 _OPERATORS = {"at_least": "at least", "at_most": "at most", "above": "above", "below": "below"}
 

@@ -8,13 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 
-from supportable.facts.deployment import Deployment, Item, Listing
-from supportable.facts.fact import ABSENT, Absent, Fact, Known, Unknown
-from supportable.facts.fact import Read as Read
-from supportable.facts.fields import FIELDS
-from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate, truth_of
-from supportable.facts.tuples import NamedTuple
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -32,6 +26,12 @@ from supportable.policy.conditions import (
     compare,
     holds,
 )
+from supportable.facts.deployment import Deployment, Item, Listing
+from supportable.facts.fact import ABSENT, Absent, Fact, Known, Unknown
+from supportable.facts.fact import Read as Read
+from supportable.facts.fields import FIELDS
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate, truth_of
+from supportable.facts.tuples import NamedTuple
 
 
 class Evaluation(NamedTuple):

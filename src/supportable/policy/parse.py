@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from supportable.facts.conditions import All, Always, Condition, Is, Matrix, Order, Present, Row
 from supportable.facts.dates import UNDATED, Dates, is_day
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
@@ -32,7 +33,6 @@ from supportable.policy.clauses import (
     Tier,
     YieldsTo,
 )
-from supportable.policy.conditions import All, Always, Condition, Is, Matrix, Order, Present, Row
 from supportable.policy.parse_conditions import IF_EMPTY, parse_condition, parse_test
 from supportable.policy.parse_values import optional_text, tables_of, text_of, texts_of
 from supportable.policy.sayings import PLACES, unknown_places

@@ -7,12 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
-from supportable.files.yaml_checks import Problems, near
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     OPERATORS,
     All,
     Always,
@@ -28,6 +23,11 @@ from supportable.policy.conditions import (
     Same,
     Some,
 )
+from supportable.facts.fact import ABSENT, Value, _Absent
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
+from supportable.files.yaml_checks import Problems, near
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 NEVER: Condition = Always(FALSE)
 IF_EMPTY = {"holds": TRUE, "fails": FALSE, "unknown": UNKNOWN}

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any as Anything
 
+from supportable.facts.conditions import All, Condition, InMatrix, conjuncts, walk
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, Pack
 from supportable.policy.compile import NOT_APPLICABLE, Compiled, Listings, Outcomes, SkippedPack, compile_pack
-from supportable.policy.conditions import All, Condition, InMatrix, conjuncts, walk
 
 
 class Head(NamedTuple):

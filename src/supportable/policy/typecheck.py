@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.errors import Place, Problem, nearest
+from supportable.facts.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Same, Some
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import FALSE
 from supportable.policy.clauses import Clause, Pack, matrices_read
-from supportable.policy.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Same, Some
 
 _EXAMPLE_KINDS = ("holds", "fails", "unknown")
 

@@ -10,12 +10,12 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from supportable.facts.conditions import Condition
 from supportable.facts.dates import is_day
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, known_keys, near, needed, place_of
 from supportable.files.yaml_nodes import Items, Node, Table
 from supportable.policy.clauses import Document, Pack
-from supportable.policy.conditions import Condition
 from supportable.policy.looked_for import LookedFor
 from supportable.policy.parse_conditions import parse_test
 

@@ -13,10 +13,10 @@ from typing import NamedTuple
 from supportable.answer.sentences import joined
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Some, holds
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Some, holds
 
 PRODUCT, RELEASE, SYSTEM = "workload.product", "workload.release", "nodes.os.release"
 SUBJECTS = (PRODUCT, "nodes.hypervisor", "nodes.cloud")

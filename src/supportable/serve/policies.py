@@ -14,10 +14,10 @@ from supportable.answer.coverage import is_life_cycle
 from supportable.authoring.pack_values import pack_values
 from supportable.evidence.names import full_name_of, issuer_name, name_of
 from supportable.evidence.names.keys import label
+from supportable.facts.conditions import Is, Matrix, Order, Row, holds
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.policy.clauses import Pack, matrices_read
-from supportable.policy.conditions import Is, Matrix, Order, Row, holds
 
 _WHAT_RUNS = ("workload.", "nodes.os.")
 FILLERS = frozenset(

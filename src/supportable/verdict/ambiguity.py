@@ -11,12 +11,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from supportable.facts.conditions import All, Always, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Some
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Clause, conditions_read
-from supportable.policy.conditions import All, Always, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Some
 
 
 class Odd(NamedTuple):

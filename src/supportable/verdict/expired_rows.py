@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.truth import TRUE
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
 from supportable.policy.evaluate import evaluate
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from supportable.facts.conditions import All, Always, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.facts.deployment import Deployment, Item, reads_of
 from supportable.facts.fact import ABSENT, NOT_LOOKED_AT, Known, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS
@@ -17,7 +18,6 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, Pack
 from supportable.policy.compile import Writer, execute
-from supportable.policy.conditions import All, Always, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.policy.evaluate import Evaluation, Read, completeness, evaluate
 
 _MEMO_MAX = 4096

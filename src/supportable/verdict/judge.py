@@ -11,6 +11,7 @@ from functools import cached_property
 from itertools import repeat
 from typing import TYPE_CHECKING
 
+from supportable.facts.conditions import Always, Matrix
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown, Unread
 from supportable.facts.truth import Truth
@@ -27,7 +28,6 @@ from supportable.policy.compile import (
     ends_of,
     listings_of,
 )
-from supportable.policy.conditions import Always, Matrix
 from supportable.policy.evaluate import Evaluation, Read, evaluate
 from supportable.verdict.deciding import DecidingFacts
 from supportable.verdict.ends import Ends, is_decided, merged_ends

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from supportable.facts.conditions import All, Any, Condition, Is, Some, walk
 from supportable.facts.truth import FALSE
-from supportable.policy.conditions import All, Any, Condition, Is, Some, walk
 from supportable.verdict.judge import Finding
 
 _PARTY = "contracts.party"

@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Order, Present, Row, Some
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Fact
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import Clause
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Order, Present, Row, Some
 from supportable.policy.evaluate import evaluate
 
 ROWS_MAX = 2

@@ -11,12 +11,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Row, Some
 from supportable.facts.dates import Dates
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Citation, Clause, Document, Pack, matrices_read
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, UNKNOWN, UNKNOWN_BUT_HARMLESS
-from supportable.policy.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Row, Some
 from supportable.policy.evaluate import evaluate
 from supportable.verdict.judge import Verdict
 from supportable.verdict.waivers import WaiverStatus

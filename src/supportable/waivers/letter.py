@@ -10,12 +10,12 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
+from supportable.facts.conditions import Always
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
 from supportable.pages.words import printable
 from supportable.policy.clauses import Level, Pack, Tier
 from supportable.policy.condition_words import condition_lines
-from supportable.policy.conditions import Always
 from supportable.report.content import fact_lines
 from supportable.report.markdown import code, prose
 from supportable.verdict.words import cited, rows_beside

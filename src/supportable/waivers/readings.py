@@ -13,10 +13,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from supportable.facts.conditions import All, Condition, Matrix, Not
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Clause, Level, Pack, Tier
 from supportable.policy.compile import NOT_APPLICABLE, TRUE, UNKNOWN, Compiled, Outcomes, ends_of
-from supportable.policy.conditions import All, Condition, Matrix, Not
 from supportable.policy.evaluate import Read
 from supportable.verdict.judge import Finding, Verdict, evaluate_clause, judge, judge_by_reference
 from supportable.verdict.waivers import WaiverStatus, waive

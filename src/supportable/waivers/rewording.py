@@ -15,11 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import count
 from typing import NamedTuple
 
-from supportable.facts.deployment import Deployment, Item
-from supportable.facts.fact import ABSENT, Absent, Known, Unknown, Value, _Absent
-from supportable.facts.fields import FIELDS
-from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -36,6 +32,10 @@ from supportable.policy.conditions import (
     Same,
     Some,
 )
+from supportable.facts.deployment import Deployment, Item
+from supportable.facts.fact import ABSENT, Absent, Known, Unknown, Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.evaluate import evaluate
 
 KINDS = ("value", "bound", "cell", "ending", "exception", "test", "row", "cap", "waived")

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from supportable.facts.conditions import All, Always, Any, Condition, Count, Is, Not, Order, Present, Same
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.pages.words import printable
 from supportable.policy.clauses import Pack
 from supportable.policy.condition_words import condition_lines
-from supportable.policy.conditions import All, Always, Any, Condition, Count, Is, Not, Order, Present, Same
 from supportable.waivers.readings import Reading
 from supportable.waivers.rewording import Edit, changed_value
 

@@ -13,12 +13,12 @@ import pytest
 from fleets import every_construct, numbered, odd_fleet
 from strategies import DOCUMENT, TIERS, clause
 from supportable.errors import EngineError
+from supportable.facts.conditions import All, Is, Order
 from supportable.fleet.engines.arrow import RESULTS, save_parquet, schema_of, table_of
 from supportable.fleet.engines.duckdb import Limits, judge_table, judging
 from supportable.fleet.sql import pack_query
 from supportable.fleet.sql_dialects import DUCKDB
 from supportable.policy.clauses import Pack
-from supportable.policy.conditions import All, Is, Order
 
 PACK = every_construct()
 TABLE = table_of(numbered(odd_fleet()))

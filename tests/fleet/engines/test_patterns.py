@@ -82,10 +82,10 @@ def test_patterns_beyond_those_kept_are_counted(monkeypatch):
 
 def _open_fleet():
     from strategies import DOCUMENT, TIERS, clause
+    from supportable.facts.conditions import Always, Every, Is
     from supportable.facts.deployment import Item, Listing, deployment_of
     from supportable.facts.truth import Truth
     from supportable.policy.clauses import Pack
-    from supportable.policy.conditions import Always, Every, Is
 
     every = Every("nodes", Is("nodes.os.release", ("rhel-8",)))
     pack = Pack("p", "issuer", "s", "1", TIERS, (DOCUMENT,), (clause(0, "requirement", Always(Truth.TRUE), every, "worst"),))

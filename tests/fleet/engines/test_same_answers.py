@@ -11,6 +11,7 @@ import pytest
 from fleets import drawn, every_construct, merged, numbered, odd_fleet, random_fleet
 from strategies import DOCUMENT, TIERS, clause, deployments, packs
 from supportable.evidence.readers.deployment_file import observe
+from supportable.facts.conditions import Always, Condition, walk
 from supportable.facts.deployment import assemble
 from supportable.facts.truth import Truth
 from supportable.files.strict_yaml import read_marked
@@ -19,7 +20,6 @@ from supportable.fleet.engines.arrow import schema_of, table_of
 from supportable.fleet.rows import deployment_of_row, row_of
 from supportable.policy.clauses import Pack, select
 from supportable.policy.compile import compile_pack, listings_of
-from supportable.policy.conditions import Always, Condition, walk
 from supportable.policy.packs import SHIPPED, load_pack
 from supportable.policy.parse_conditions import parse_condition
 from supportable.verdict.judge import Verdict, judge_by_reference

@@ -15,16 +15,7 @@ from fleets import every_construct
 from shipped import shipped_packs
 from strategies import MATRICES, UNLISTED, VALUES, clause, conditions, deployments, packs
 from supportable.errors import EngineError
-from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
-from supportable.facts.fact import ABSENT, Absent, Known, Unknown
-from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.facts.truth import Truth
-from supportable.fleet.engines import lookup
-from supportable.fleet.engines.tables import clause_ids, compile_tables, iterate, outcomes_of
-from supportable.fleet.rows import KEY, absent_column, complete_column, deployment_of_row, row_of
-from supportable.policy.clauses import Pack, select
-from supportable.policy.compile import compile_pack, listings_of
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -42,6 +33,15 @@ from supportable.policy.conditions import (
     Some,
     walk,
 )
+from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
+from supportable.facts.fact import ABSENT, Absent, Known, Unknown
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.truth import Truth
+from supportable.fleet.engines import lookup
+from supportable.fleet.engines.tables import clause_ids, compile_tables, iterate, outcomes_of
+from supportable.fleet.rows import KEY, absent_column, complete_column, deployment_of_row, row_of
+from supportable.policy.clauses import Pack, select
+from supportable.policy.compile import compile_pack, listings_of
 from supportable.policy.evaluate import evaluate
 from supportable.verdict.judge import judge_by_reference
 

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from fleets import drawn, numbered
 from strategies import DOCUMENT, TIERS, clause
+from supportable.facts.conditions import Always, Is
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
@@ -17,7 +18,6 @@ from supportable.fleet.engines.arrow import table_of
 from supportable.fleet.sql import condition_query
 from supportable.fleet.sql_dialects import DUCKDB, SPARK, version_text
 from supportable.policy.clauses import Pack
-from supportable.policy.conditions import Always, Is
 
 TEXT = st.text(st.characters(exclude_categories=["Cs"]), max_size=30) | st.text(
     st.sampled_from("'\"\\`;-$%{}()/*\n\r\x00 ax41|"), max_size=12

@@ -19,10 +19,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from supportable.facts.fields import FIELDS
-from supportable.fleet.engines.codes import smallest_type
-from supportable.policy.classes import Classes
-from supportable.policy.conditions import (
+from supportable.facts.conditions import (
     All,
     Always,
     Any,
@@ -40,6 +37,9 @@ from supportable.policy.conditions import (
     Some,
     compare,
 )
+from supportable.facts.fields import FIELDS
+from supportable.fleet.engines.codes import smallest_type
+from supportable.policy.classes import Classes
 
 GROUP_BYTES = 1 << 17
 GROUP_MAX, GROUP_MIN = 4096, 256

@@ -14,11 +14,11 @@ from typing import Any
 
 from supportable.answer.ordinary import ORDINARY
 from supportable.answer.questions import DIFFERS
+from supportable.facts.conditions import Any as AnyOf
+from supportable.facts.conditions import Same, walk
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.rows import DOUBTS, absent_column, complete_column, fields_bought
 from supportable.policy.clauses import Pack, fields_in
-from supportable.policy.conditions import Any as AnyOf
-from supportable.policy.conditions import Same, walk
 
 
 class Marking:

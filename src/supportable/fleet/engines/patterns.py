@@ -17,6 +17,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
+from supportable.facts.conditions import Same
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.engines.codes import Coder, Identities
@@ -28,7 +29,6 @@ from supportable.fleet.rows import absent_column, columns_read, deployment_of_ro
 from supportable.fleet.snapshots import join
 from supportable.policy.clauses import Pack, conditions_read, fields_read
 from supportable.policy.compile import Compiled
-from supportable.policy.conditions import Same
 from supportable.verdict.ambiguity import odd_facts, read_both_ways
 from supportable.verdict.deciding import domains
 from supportable.verdict.undecided import Remainders, search_for

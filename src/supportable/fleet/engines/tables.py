@@ -27,6 +27,7 @@ except ImportError as error:
 
 from numpy.typing import NDArray
 
+from supportable.facts.conditions import Always, Condition, Count, Every, Not, Some
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.fleet.engines.codes import Coder
@@ -35,7 +36,6 @@ from supportable.fleet.engines.run_tables import ItemLayer, Run, Words
 from supportable.fleet.rows import KEY, absent_column, columns_read, complete_column
 from supportable.policy.classes import Classes, classes_read
 from supportable.policy.clauses import Clause, Pack, conditions_read
-from supportable.policy.conditions import Always, Condition, Count, Every, Not, Some
 
 MASKS = ("failed", "unknown", "harmless", "not-applicable")
 _CODES = {"failed": 0, "unknown": 1, "harmless": 4, "not-applicable": 3}
