@@ -20,7 +20,8 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from time import perf_counter
 
-from supportable.policy.packs import load_pack, pack_folders
+from supportable.policy.pack_files import pack_folders
+from supportable.policy.packs import load_pack
 
 ROOT = Path(__file__).parent.parent
 EVIDENCE = ROOT / "tests" / "scenarios" / "exchange-2003-on-listed-hardware" / "evidence"

@@ -17,7 +17,7 @@ from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from supportable.policy.packs import pack_folders
+from supportable.policy.pack_files import pack_folders
 
 EXAMPLE = str(Path(__file__).parents[1] / "examples" / "file-server" / "today.yaml")
 TEXTS = {
@@ -29,8 +29,9 @@ TEXTS = {
 ADDED = """
 import gc, os, sys, time
 from supportable.checking import read_evidence
-from supportable.policy.load import cache_folder, compiled_packs
-from supportable.policy.packs import Cache
+from supportable.policy.cache_files import cache_folder
+from supportable.policy.load import compiled_packs
+from supportable.policy.cache import Cache
 from supportable.policy.question import Question
 question = Question(packs=tuple(sys.argv[3:]), cache=cache_folder(os.environ))
 cache = Cache(question.cache)

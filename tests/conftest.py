@@ -16,9 +16,9 @@ from hypothesis import HealthCheck, settings
 
 from postgresql_server import Server, programs
 from supportable.facts import vocabulary
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, TOPICS
 from supportable.policy import packs as pack_store
-from supportable.policy.packs import SHIPPED
+from supportable.policy.pack_files import SHIPPED
 
 # Programs that were written against a released version: they are run by a test, not imported to look for doctests.
 collect_ignore_glob = ["released/*/*"]
@@ -26,7 +26,7 @@ collect_ignore_glob = ["released/*/*"]
 # Packs that the user of this machine brought up to date are no part of a test.
 os.environ["SUPPORTABLE_PACKS"] = ""
 
-SHIPPED_FIELDS = dict(FIELDS)
+SHIPPED_CATALOGUE = [(catalogue, dict(catalogue)) for catalogue in (FIELDS, TOPICS)]
 SHARED = Path(__file__).parents[2] / "shared"
 
 # Generating whole packs takes its time; on a busy machine that is no failure.
@@ -61,10 +61,10 @@ def catalogue_as_shipped():
     yield
     if vocabulary.ADDED:
         vocabulary.ADDED.clear()
-        FIELDS.clear()
-        FIELDS.update(SHIPPED_FIELDS)
-        for forget in vocabulary.ON_ADDITION:
-            forget()
+        for catalogue, entries in SHIPPED_CATALOGUE:
+            catalogue.clear()
+            catalogue.update(entries)
+        vocabulary.forget()
 
 
 @pytest.fixture(scope="session")

@@ -77,7 +77,8 @@ OUTER = {
     "fleet": "judging on_spark over_time plan",
     "pages": "html",
     "plan": "apply make maxsat",
-    "policy": "load pack_copies pack_revisions pack_writing packs question updates",
+    "policy": "cache cache_files load pack_copies pack_files pack_revisions pack_writing packs parse_vocabulary question updates "
+    "vocabularies",
     "report": "sarif",
     "search": "index vectors",
     "timeline": "make",
@@ -114,7 +115,7 @@ def test_no_module_outgrows_one_reading():
     long = [str(path.relative_to(SRC)) for path in SRC.rglob("*.py") if len(path.read_text().splitlines()) > 500]
     for path in SRC.rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text())):
-            if isinstance(node, ast.FunctionDef) and (node.end_lineno or 0) - node.lineno >= 60 and node.name != "_fields":
+            if isinstance(node, ast.FunctionDef) and (node.end_lineno or 0) - node.lineno >= 60:
                 long.append(f"{path.relative_to(SRC)}: {node.name}")
 
     assert long == []

@@ -27,6 +27,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from supportable.policy.vocabularies import load_shipped
+
 if TYPE_CHECKING:
     from supportable.advisor import Advice, Advisor
     from supportable.answer.parts import Answer, Rule
@@ -91,6 +93,9 @@ __all__ = [
     "read_evidence",
     "read_files",
 ]
+
+# Every module may count on the catalogue of fields.
+load_shipped()
 
 
 def __getattr__(name: str) -> object:

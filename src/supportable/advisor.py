@@ -27,11 +27,12 @@ from supportable.evidence.plain_values import Answers, deployment_from, with_ans
 from supportable.evidence.read import Reading
 from supportable.facts.dates import is_day
 from supportable.facts.deployment import Deployment
+from supportable.policy.cache_files import cache_folder
 from supportable.policy.compile import Compiled
-from supportable.policy.load import cache_folder, compiled_packs
-from supportable.policy.packs import load_vocabularies
+from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
 from supportable.policy.updates import updated_packs, updates_folder
+from supportable.policy.vocabularies import load_vocabularies
 from supportable.search.index import index_for
 from supportable.search.ranking import search
 from supportable.verdict.issuers import of_issuers

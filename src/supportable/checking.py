@@ -22,8 +22,9 @@ from supportable.pages.words import printable
 from supportable.policy.clauses import Example, Level, Pack
 from supportable.policy.compile import Compiled
 from supportable.policy.load import compiled_packs, prepare
-from supportable.policy.packs import load_vocabularies
 from supportable.policy.question import Question
+from supportable.policy.topics import for_topics
+from supportable.policy.vocabularies import load_vocabularies
 from supportable.verdict.issuers import of_issuers
 from supportable.verdict.judge import Judgement, Verdict
 from supportable.verdict.judge import judge as judge_deployment
@@ -106,6 +107,7 @@ def prepared(paths: Sequence[Path | str], question: Question, *, closed: bool = 
 
 def with_packs(reading: Reading, compiled: list[Compiled], question: Question) -> Prepared:
     """Return what was read beside the packs to judge it by."""
+    compiled = list(for_topics(compiled, reading.deployment))
     standings = status_of(reading.waivers, [one.pack for one in compiled], reading.deployment.name, question)
     return Prepared(
         deployment=reading.deployment,

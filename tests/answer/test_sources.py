@@ -11,7 +11,7 @@ import pytest
 
 from supportable import Advisor
 from supportable.authoring.schemas import schema
-from supportable.policy.packs import SHIPPED
+from supportable.policy.pack_files import SHIPPED
 
 DAY = {"as_of": "2026-12-18", "known": "2026-12-18"}
 ADVISOR = Advisor()

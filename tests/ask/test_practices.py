@@ -13,7 +13,8 @@ from supportable.ask.hearing import deployment_of_words
 from supportable.ask.practices import SIZED, SUBJECTS
 from supportable.ask.reply import reply
 from supportable.facts.fields import FIELDS
-from supportable.policy.load import cache_folder, compiled_packs
+from supportable.policy.cache_files import cache_folder
+from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
 from supportable.search.index import index_for
 

@@ -20,7 +20,8 @@ from supportable.facts.deployment import assemble
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.fields import FIELDS
 from supportable.policy.load import prepare
-from supportable.policy.packs import SHIPPED, load_pack
+from supportable.policy.pack_files import SHIPPED
+from supportable.policy.packs import load_pack
 from two_packs import circle, duty, write_pack
 
 DAY = "2026-11-25"

@@ -17,7 +17,8 @@ from supportable.authoring.life_cycles import Cell, LifeCycle, parse_life_cycle
 from supportable.authoring.packs import run_examples
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems
-from supportable.policy.packs import SHIPPED, load_pack, parse_files
+from supportable.policy.pack_files import SHIPPED
+from supportable.policy.packs import load_pack, parse_files
 
 FILE = """\
 ---

@@ -12,7 +12,8 @@ from supportable.authoring.keeping import followed
 from supportable.authoring.life_cycle_packs import MADE_BY
 from supportable.authoring.packs import run_examples
 from supportable.facts.dates import day_from
-from supportable.policy.packs import SHIPPED, load_pack
+from supportable.policy.pack_files import SHIPPED
+from supportable.policy.packs import load_pack
 
 FIRST = """\
 ---

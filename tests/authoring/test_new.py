@@ -12,7 +12,8 @@ import pytest
 from supportable.authoring.keeping import pack_table
 from supportable.authoring.sentences import sentences
 from supportable.cli import main
-from supportable.policy.packs import SHIPPED, load_pack
+from supportable.policy.pack_files import SHIPPED
+from supportable.policy.packs import load_pack
 from two_packs import write_pack
 
 ROOT = Path(__file__).parents[2]

@@ -7,7 +7,8 @@ import shutil
 from shipped import shipped_packs
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.policy.packs import SHIPPED, load_upkeep
+from supportable.policy.pack_files import SHIPPED
+from supportable.policy.packs import load_upkeep
 from supportable.policy.upkeep import kept_where, parse_upkeep
 
 WRONG = """\

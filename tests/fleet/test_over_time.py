@@ -19,7 +19,7 @@ from supportable.fleet.judging import Asked, check_fleet
 from supportable.fleet.over_time import diff_fleets, forecast_fleet
 from supportable.fleet.results import NOT_THERE
 from supportable.pages.levels import LEVELS
-from supportable.policy.packs import SHIPPED
+from supportable.policy.pack_files import SHIPPED
 
 KNOWN = "2026-11-25"
 

@@ -15,10 +15,10 @@ from supportable.answer.make import answer_of
 from supportable.evidence.read import read_evidence
 from supportable.facts.truth import Truth
 from supportable.policy import packs as pack_store
+from supportable.policy.cache import Cache
 from supportable.policy.compile import NOT_APPLICABLE, listings_of
 from supportable.policy.evaluate import evaluate
 from supportable.policy.load import compiled_packs
-from supportable.policy.packs import Cache
 from supportable.policy.question import Question
 from supportable.policy.relevance import heads_of
 from supportable.verdict.judge import Judgement, judge

@@ -9,7 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.errors import PackError
-from supportable.policy.packs import SHIPPED, parse_files, read_files
+from supportable.policy.pack_files import SHIPPED, read_files
+from supportable.policy.packs import parse_files
 
 FILES = [
     (name, data) for name, data in read_files(SHIPPED / "microsoft-exchange-clusters") if "kb8109" in name or name.endswith("pack.yaml")

@@ -14,7 +14,7 @@ import yaml
 
 from running_console import Console
 from supportable.authoring.schemas import pack_schema
-from supportable.policy.packs import SHIPPED
+from supportable.policy.pack_files import SHIPPED
 
 POWERHA = Path(__file__).parents[2] / "examples" / "powerha"
 ON = ("--pack", POWERHA, "--as-of", "2026-12-18")
@@ -137,7 +137,7 @@ def test_a_product_may_have_releases(command, tmp_path):
         ("values: {nodes.cloud: [{id: none, name: A}]}", "no identifier"),
         ("values: {nodes.cloud: [{id: a, name: 'A; B'}]}", "cannot contain"),
         ("values: {workload.release: [{family: db3, name: 'D {release}', releases: ['1']}]}", "is no product"),
-        ("topics: {}", "topics"),
+        ("topic: {}", "did you mean `topics`"),
     ],
 )
 def test_a_mistake_in_a_vocabulary_is_named_with_its_line(command, tmp_path, vocabulary, message):

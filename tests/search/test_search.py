@@ -12,7 +12,8 @@ from hypothesis import strategies as st
 from shipped import shipped_packs
 from supportable import Advisor, SupportableError
 from supportable.errors import PackError
-from supportable.policy.packs import Cache, load_pack
+from supportable.policy.cache import Cache
+from supportable.policy.packs import load_pack
 from supportable.policy.question import Question
 from supportable.search.index import Index
 from supportable.search.ranking import search

@@ -53,7 +53,7 @@ def can_answer(needed: Needed, clause: Clause, pack: Pack) -> bool:
     """Return whether a clause, where it applies and holds, answers a question."""
     if needed.id in clause.answers:
         return True
-    if clause.kind != "requirement" or (needed.life_cycle is not None and needed.life_cycle != is_life_cycle(pack)):
+    if clause.kind != "requirement" or clause.part_of or (needed.life_cycle is not None and needed.life_cycle != is_life_cycle(pack)):
         return False
     if needed.requires or needed.requires_any:
         required = set(fields_in(clause.requires or clause.applies, pack.matrices))

@@ -9,11 +9,12 @@ from supportable.answer.ends import last_day
 from supportable.answer.findings import matrices_of
 from supportable.answer.ground import Ground
 from supportable.answer.ordinary import ORDINARY
-from supportable.answer.parts import Fine
+from supportable.answer.parts import Assumed, Fine
 from supportable.answer.questions import DIFFERS, Needed
 from supportable.answer.sentences import Places, support_question
 from supportable.answer.settle import Settled, supposed_in
 from supportable.answer.suppose import ordinary_values
+from supportable.answer.topics import topic_results
 from supportable.answer.unreleased import unreleased
 from supportable.answer.when import Known, When, fits
 from supportable.evidence.names import issuer_name
@@ -31,6 +32,7 @@ class Covered(NamedTuple):
     """What is in order, what no document covers, the fields without which a question cannot be put, and those read by what holds.
 
     `silent` are the clauses that leave a question open whatever becomes known, `about` the fields of what no document covers.
+    `conditions` are those on which topics are allowed.
     """
 
     fine: tuple[Fine, ...]
@@ -39,15 +41,17 @@ class Covered(NamedTuple):
     read: set[str]
     silent: tuple[Judged, ...]
     about: set[str]
+    conditions: tuple[Assumed, ...]
 
 
 def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief: bool) -> Covered:
     """Return which questions are answered, and which are not; `brief` leaves out what is in order."""
-    fine: list[Fine] = []
-    not_covered: list[tuple[str, Iterable[str]]] = []
+    topics = topic_results(settled)
+    fine = list(topics.fine)
+    not_covered: list[tuple[str, Iterable[str]]] = list(topics.not_covered)
     put: set[str] = set()
     answered: list[Judged] = []
-    lacking: list[str] = []
+    lacking = list(topics.lacking)
     failing = [one for one in strict if one.code == FALSE and ground.counts(one)]
     holding = holding_of(settled.judged)
     read = {name for _, fields in holding for name in fields}
@@ -94,6 +98,7 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
         read=read,
         silent=tuple(one for one in silent if one not in answered),
         about={name for _, fields in not_covered for name in fields},
+        conditions=topics.conditions,
     )
 
 

@@ -13,8 +13,9 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Level
-from supportable.policy.compile import NOT_APPLICABLE, UNKNOWN, Compiled, Listings
+from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, UNKNOWN, Compiled, Listings
 from supportable.policy.looked_for import LookedFor
+from supportable.policy.topics import for_topics, is_about_topics, only_topics, topics_of
 from supportable.verdict.judge import Judgement
 from supportable.verdict.waivers import WaiverStatus, waive
 
@@ -93,17 +94,28 @@ def ground_by(
 
     An issuer is involved whose product is known to run there; that of a user's own pack where it is among those surely `applying`.
     """
-    known = with_usual(with_few_nodes(deployment))
+    known, packs = with_usual(with_few_nodes(deployment)), for_topics(packs, deployment)
     around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
     fitting = {issuer: [line for line in lines for one in around if fits(line, one)] for issuer, lines in INVOLVED.items()}
     asked = dict.fromkeys(one.pack.issuer for one in packs)
     involved = tuple(issuer for issuer in asked if fitting.get(issuer, issuer in applying))
     makers = {issuer for issuer, lines in fitting.items() for line in lines if set(line) == {"nodes.os"}}
+    heard = list(_on_topics([one for one in packs if one.pack.issuer not in involved], known)) if topics_of(known) else []
+    opened = [one for issuer in involved for one in packs if one.pack.issuer == issuer and one.skipped is None]
     return Ground(
         known=known,
-        involved=involved,
-        packs=tuple(waive(one, waivers) for issuer in involved for one in packs if one.pack.issuer == issuer and one.skipped is None),
+        involved=tuple(dict.fromkeys((*involved, *(one.pack.issuer for one in heard)))),
+        packs=tuple(waive(one, waivers) for one in (*opened, *heard)),
         waived={one.waiver.clause: one.waiver for one in waivers if one.counts},
         system_elsewhere=bool(makers) and makers.isdisjoint(asked),
         looked_for=tuple(sought for one in packs for sought in one.pack.looked_for),
     )
+
+
+def _on_topics(packs: Sequence[Compiled], known: Deployment) -> Iterator[Compiled]:
+    """Yield the clauses about topics of issuers that promise nothing for the whole, where one of them surely applies."""
+    for compiled in packs:
+        clauses = [clause for clause in compiled.pack.clauses if clause.part_of]
+        own = compiled if is_about_topics(compiled.pack) or not clauses else only_topics(compiled.pack, clauses)
+        if clauses and not {TRUE, FALSE}.isdisjoint(_codes(own, known, listings_with_few(known))):
+            yield own

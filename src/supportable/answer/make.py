@@ -121,7 +121,7 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     made = made._replace(until=end[0], ends=end[1])
     waiting = [(one, missing) for one, missing in settled.open(ground) if missing]
     assumed = tuple(_assumed(ground, settled, strict, found.read))
-    made = made._replace(questions=_questions(ground, settled, found, waiting, assumed, perhaps), assumed=assumed)
+    made = made._replace(questions=_questions(ground, settled, found, waiting, assumed, perhaps), assumed=(*found.conditions, *assumed))
     if standing:
         return made._replace(status=LIMITED)
     if perhaps:

@@ -23,7 +23,8 @@ from supportable.authoring.work_lists import load_work_lists
 from supportable.plan.make import load_model, planner_for
 from supportable.policy.clauses import Pack, select
 from supportable.policy.load import of_each
-from supportable.policy.packs import SHIPPED, load_pack, load_upkeep, pack_folders
+from supportable.policy.pack_files import SHIPPED, pack_folders
+from supportable.policy.packs import load_pack, load_upkeep
 from supportable.policy.upkeep import Upkeep
 
 

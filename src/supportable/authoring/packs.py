@@ -16,7 +16,8 @@ from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Clause, Example, Pack
 from supportable.policy.load import check_documents, compiled_packs, load_packs, of_each, prepare
-from supportable.policy.packs import load_pack, pack_folders
+from supportable.policy.pack_files import pack_folders
+from supportable.policy.packs import load_pack
 from supportable.policy.question import Question
 from supportable.verdict.judge import outcome_of
 

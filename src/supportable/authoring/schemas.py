@@ -13,7 +13,7 @@ from typing import Any
 from supportable.facts.conditions import OPERATORS
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.policy.clauses import CASE_CONDITIONS, CONFIDENCES, KINDS, MODALITIES, PARTIES, STANCES, Level
-from supportable.policy.parse_vocabulary import FIELD_KINDS
+from supportable.policy.parse_fields import FIELD_KINDS
 
 Schema = dict[str, Any]
 

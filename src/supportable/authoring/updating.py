@@ -15,10 +15,11 @@ from supportable.errors import PackError, Place, Problem, SupportableError, Usag
 from supportable.evidence.bundles import Member, open_bundle
 from supportable.pages.words import counted
 from supportable.policy.clauses import Pack
+from supportable.policy.pack_files import PARTS, SHIPPED
 from supportable.policy.pack_writing import write_folder
-from supportable.policy.packs import SHIPPED, parse_files, revision_of
+from supportable.policy.packs import parse_files, revision_of
 
-_PARTS = ("pack.yaml", "upkeep.yaml", "vocabulary.yaml", "clauses/*.yaml", "matrices/*.yaml")
+_PARTS = ("pack.yaml", "upkeep.yaml", *PARTS)
 
 
 def update_packs(source: Path, folder: Path) -> str:

@@ -13,7 +13,7 @@ from supportable.authoring.systems import System, parse_systems
 from supportable.errors import PackError, SupportableError, reason_of
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.policy.packs import SHIPPED
+from supportable.policy.pack_files import SHIPPED
 
 SYSTEMS = SHIPPED / "systems.yaml"
 

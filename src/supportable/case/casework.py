@@ -32,6 +32,7 @@ from supportable.facts.snapshot import plain_of
 from supportable.policy import packs as pack_store
 from supportable.policy.compile import Compiled
 from supportable.policy.pack_copies import copy_pack
+from supportable.policy.pack_files import pack_folders
 from supportable.policy.question import Question
 from supportable.trials.decision import Decision
 from supportable.verdict.judge import Verdict
@@ -94,7 +95,7 @@ def open_case(
     reading = read_for_case(opening.paths)
     deployment = reading.deployment
     policy, verdict = judged(deployment, opening.question, opening.issuer)
-    folders = {folder.name: folder for folder in pack_store.pack_folders(tuple(Path(one) for one in opening.question.packs))}
+    folders = {folder.name: folder for folder in pack_folders(tuple(Path(one) for one in opening.question.packs))}
     copies = {one.pack.id: copy_pack(_folder_of(one.pack.id, folders)) for one in (*policy.compiled, *policy.others)}
     name = opening.name or _next_name(store, deployment.name)
     asked = {"documents": list(opening.question.documents), "as_of": opening.question.as_of, "known": opening.question.known}

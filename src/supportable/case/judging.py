@@ -22,11 +22,11 @@ from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import Absent
 from supportable.facts.snapshot import deployment_from
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
-from supportable.policy import packs as pack_store
 from supportable.policy.clauses import Level, select
 from supportable.policy.compile import Compiled, compile_pack
 from supportable.policy.load import compiled_packs, opened_pack
 from supportable.policy.pack_copies import copy_pack, load_copy
+from supportable.policy.pack_files import pack_folders
 from supportable.policy.question import Question
 from supportable.verdict.judge import Judgement, Verdict
 from supportable.verdict.judge import judge as judge_deployment
@@ -148,7 +148,7 @@ def kept_deployment(store: Contents, digest: str) -> Deployment:
 def kept_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None) -> Policy:
     """Return the policy that a case was opened under, each pack opened once."""
     question = Question(documents=tuple(opening["documents"]), as_of=opening["as_of"], known=opening["known"], cache=cache)
-    shipped = {folder.name: folder for folder in pack_store.pack_folders()}
+    shipped = {folder.name: folder for folder in pack_folders()}
     made = []
     for one in (*opening["packs"], *opening.get("other_packs", ())):
         folder = shipped.get(one["id"])

@@ -83,8 +83,8 @@ def run(options: argparse.Namespace) -> int:
 def _reply(words: str, options: argparse.Namespace) -> Judgement:
     """Return the reply to a question. At a terminal, `--rule` asks for the missing facts one by one."""
     from supportable.ask.reply import reply
+    from supportable.policy.cache import Cache
     from supportable.policy.load import compiled_packs
-    from supportable.policy.packs import Cache
     from supportable.search.index import index_for
 
     question, given = question_of(options), _answers(options.answer)

@@ -340,7 +340,7 @@ def _facts(options: argparse.Namespace) -> int:
 
 def _doctor(_options: argparse.Namespace) -> int:
     from supportable.cli.doctor import doctor
-    from supportable.policy.load import cache_folder
+    from supportable.policy.cache_files import cache_folder
     from supportable.policy.updates import updated_packs, updates_folder
 
     text, well = doctor(cache_folder(os.environ), updated_packs(updates_folder(os.environ)))

@@ -8,6 +8,7 @@ from pathlib import Path
 from supportable.errors import PackError
 from supportable.evidence.readers import READERS, open_reader
 from supportable.policy import packs as pack_store
+from supportable.policy.pack_files import pack_folders
 
 
 def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]:
@@ -29,7 +30,7 @@ def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]
 
     lines.append(f"  YAML reader: {'C' if hasattr(yaml, 'CLoader') else 'Python (slower: PyYAML was built without libyaml)'}")
     lines += ["", "Packs"]
-    for folder in pack_store.pack_folders(tuple(updates)):
+    for folder in pack_folders(tuple(updates)):
         try:
             pack = pack_store.load_pack(folder)
             brought = f", brought up to date to {pack.revision}" if folder in updates else ""

@@ -22,7 +22,7 @@ from supportable.errors import UsageError
 from supportable.files.save import save_text
 from supportable.fleet import judging, over_time
 from supportable.fleet.answered import DIFFERENT_MAX
-from supportable.policy.load import cache_folder
+from supportable.policy.cache_files import cache_folder
 
 _TO_LOOK_AT = re.compile(r"(# )?(key|without_key|leave_out|everywhere):|# dates:|names:|columns: \{|# .*\?$")
 """The lines of a proposed mapping that somebody should confirm or answer."""

@@ -46,7 +46,7 @@ def vocabulary_argument(parser: argparse.ArgumentParser) -> None:
 
 def question_of(options: argparse.Namespace, *, known_words: Sequence[str] = ()) -> Question:
     """Return the question that the arguments ask; `known_words` are what `--known` takes beside a date."""
-    from supportable.policy.load import cache_folder
+    from supportable.policy.cache_files import cache_folder
 
     return Question(
         documents=tuple(options.document),
@@ -63,8 +63,8 @@ def packs_of(options: argparse.Namespace) -> tuple[Path | str, ...]:
 
     Their vocabularies are added now, before any evidence is read.
     """
-    from supportable.policy.packs import load_vocabularies
     from supportable.policy.updates import updated_packs, updates_folder
+    from supportable.policy.vocabularies import load_vocabularies
 
     packs = (*updated_packs(updates_folder(os.environ), options.pack), *options.pack)
     load_vocabularies(packs)
@@ -73,7 +73,8 @@ def packs_of(options: argparse.Namespace) -> tuple[Path | str, ...]:
 
 def packs_today() -> list[Pack]:
     """Return the packs that every command has, by what is in force today."""
-    from supportable.policy.load import cache_folder, compiled_packs
+    from supportable.policy.cache_files import cache_folder
+    from supportable.policy.load import compiled_packs
 
     packs = packs_of(argparse.Namespace(pack=[]))
     return [one.pack for one in compiled_packs(Question(packs=packs, as_of=today(), known=today(), cache=cache_folder(os.environ)))]

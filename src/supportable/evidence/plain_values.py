@@ -12,7 +12,7 @@ from supportable.errors import DeploymentFileError, Place, Problem
 from supportable.evidence.readers import open_reader
 from supportable.facts.deployment import Deployment, Item, Listing, Values, assemble, deployment_of, derive, fact_of, item_key, values_of
 from supportable.facts.fact import ABSENT, ASKED, Fact, Listed, Observation, Source, Value, Words, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 Answers = Mapping[str, Value | None]
@@ -52,7 +52,7 @@ def values_from(deployment: Deployment) -> dict[str, object]:
 
 def _put(into: dict[str, object], prefix: str, values: Values) -> None:
     """Put each value below the groups of its field."""
-    for field in (one for one in FIELDS if one in values):
+    for field in in_order(values):
         *groups, last = field.removeprefix(prefix).split(".")
         table: dict[str, object] = into
         for group in groups:

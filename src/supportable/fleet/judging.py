@@ -41,8 +41,8 @@ from supportable.pages.numbers import number
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import Compiled
 from supportable.policy.load import compiled_packs
-from supportable.policy.packs import load_vocabularies
 from supportable.policy.question import Question
+from supportable.policy.vocabularies import load_vocabularies
 from supportable.verdict.judge import Judgement
 from supportable.verdict.judge import judge as judge_deployment
 

@@ -145,6 +145,7 @@ class Clause(NamedTuple):
     requirement fails, `fix` how to mend it, both with places for values (`policy/sayings.py`); `answers` names questions that it answers
     though its condition does not show it. `offer` of a statement names what can be bought: the strict verdict ignores it, the answer asks.
     `stance` and `asked` (example questions) are for search alone; `asked` is empty in a pack that was loaded for judging.
+    A clause about a topic is `part_of` the one whose citation it shares; where it allows the topic, it may do so `provided` something.
     """
 
     id: str
@@ -174,11 +175,33 @@ class Clause(NamedTuple):
     offer: Offer | None = None
     stance: str = ""
     asked: tuple[str, ...] = ()
+    part_of: str = ""
+    provided: str = ""
 
     @property
     def judged(self) -> bool:
         """Whether the clause has a condition that can hold or fail."""
         return self.requires is not None
+
+
+class TopicRule(NamedTuple):
+    """What a clause says about topics. It becomes a clause of its own where all of `uses` and none of `unless_uses` are stated.
+
+    That clause shares citation, scope and dates with the clause that it is `part_of`. Without `requires` it allows the topics.
+    """
+
+    id: str
+    part_of: str
+    uses: tuple[str, ...]
+    unless_uses: tuple[str, ...]
+    applies: Condition
+    requires: Condition | None
+    caps: str | None
+    failed: str
+    fix: str
+    provided: str
+    place: Place
+    examples: tuple[Example, ...] = ()
 
 
 class NoRule(NamedTuple):
@@ -205,6 +228,7 @@ class Pack(NamedTuple):
     no_rules: tuple[NoRule, ...] = ()
     set_aside: tuple[tuple[str, str], ...] = ()
     looked_for: tuple[LookedFor, ...] = ()
+    topic_rules: tuple[TopicRule, ...] = ()
 
     def tier(self, tier_id: str) -> Tier:
         return next(tier for tier in self.tiers if tier.id == tier_id)

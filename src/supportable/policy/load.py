@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -11,9 +11,12 @@ from supportable.errors import PackError, Problem, UsageError, nearest
 from supportable.facts.dates import NO_DAY
 from supportable.facts.deployment import Deployment
 from supportable.policy import packs as pack_store
+from supportable.policy.cache import Cache
 from supportable.policy.clauses import Pack, select
 from supportable.policy.compile import Compiled, compile_pack, listings_of
+from supportable.policy.pack_files import pack_folders
 from supportable.policy.question import Question
+from supportable.policy.vocabularies import load_vocabularies
 
 _Named = TypeVar("_Named")
 _Loaded = TypeVar("_Loaded")
@@ -26,8 +29,8 @@ def load_packs(paths: Iterable[Path | str] = ()) -> tuple[Pack, ...]:
 
 def _folders(extra: Sequence[Path | str]) -> list[Path]:
     """Return the folders of all packs, once the vocabularies of all are known: one pack may use the values of another."""
-    pack_store.load_vocabularies(extra)
-    return pack_store.pack_folders(tuple(Path(path) for path in extra))
+    load_vocabularies(extra)
+    return pack_folders(tuple(Path(path) for path in extra))
 
 
 def of_each(packs: Iterable[_Named], load: Callable[[_Named], _Loaded]) -> list[_Loaded]:
@@ -51,13 +54,13 @@ def prepare(packs: Iterable[Pack], documents: Sequence[str] = (), as_of: str = N
     return [compile_pack(select(pack, _own(documents, pack), as_of, known)) for pack in every if not documents or _own(documents, pack)]
 
 
-def compiled_packs(question: Question, about: Deployment | None = None, cache: pack_store.Cache | None = None) -> list[Compiled]:
+def compiled_packs(question: Question, about: Deployment | None = None, cache: Cache | None = None) -> list[Compiled]:
     """Return the packs of a question, narrowed and compiled, from its cache where that holds them.
 
     Those that have nothing to say `about` a deployment may stay closed; all are open where documents are asked for by name.
     """
     documents, as_of, known = question.documents, question.as_of, question.known
-    folders, cache = _folders(question.packs), cache or pack_store.Cache(question.cache)
+    folders, cache = _folders(question.packs), cache or Cache(question.cache)
     facts = None if about is None or documents else (about.values, listings_of(about))
     heads = None if facts is None else cache.heads(folders, as_of, known)
     silent = heads.silent(*facts) if heads and facts else [False] * len(folders)
@@ -75,10 +78,10 @@ def compiled_packs(question: Question, about: Deployment | None = None, cache: p
 
 def opened_pack(folder: Path, question: Question) -> Compiled:
     """Return one pack, narrowed to the documents and dates of a question, from its cache where that holds it."""
-    return _opened(folder, question.documents, question.as_of, question.known, pack_store.Cache(question.cache))
+    return _opened(folder, question.documents, question.as_of, question.known, Cache(question.cache))
 
 
-def _opened(folder: Path, documents: tuple[str, ...], as_of: str, known: str, cache: pack_store.Cache) -> Compiled:
+def _opened(folder: Path, documents: tuple[str, ...], as_of: str, known: str, cache: Cache) -> Compiled:
     kept = cache.load(folder, documents, as_of, known)
     if kept is not None:
         return kept
@@ -91,7 +94,7 @@ def _opened(folder: Path, documents: tuple[str, ...], as_of: str, known: str, ca
 def whole_packs(extra: Sequence[Path | str], documents: Sequence[str], cache: Path | None = None) -> tuple[Pack, ...]:
     """Return the packs that ship and `extra` with all their dates, without examples, narrowed to documents (all when empty)."""
     folders = _folders(extra)
-    return narrowed(of_each(folders, pack_store.Cache(cache).whole), documents)
+    return narrowed(of_each(folders, Cache(cache).whole), documents)
 
 
 def narrowed(packs: Sequence[Pack], documents: Sequence[str]) -> tuple[Pack, ...]:
@@ -122,8 +125,3 @@ def check_documents(documents: Sequence[str], packs: Iterable[Pack]) -> None:
             raise UsageError(
                 f"no pack holds a document `{one}`", None, f"did you mean `{near}`?" if near else f"documents: {', '.join(known)}"
             )
-
-
-def cache_folder(environment: Mapping[str, str]) -> Path | None:
-    """Return where compiled packs are kept."""
-    return pack_store.cache_folder(dict(environment))

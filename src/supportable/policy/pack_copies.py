@@ -10,7 +10,8 @@ from pathlib import Path
 
 from supportable.errors import StoreError
 from supportable.policy.clauses import Pack
-from supportable.policy.packs import parse_files, read_files
+from supportable.policy.pack_files import read_files
+from supportable.policy.packs import parse_files
 
 _FORM = "supportable/pack/1"
 

@@ -13,7 +13,8 @@ from pathlib import Path
 
 from supportable.errors import UsageError, nearest
 from supportable.policy.clauses import Pack
-from supportable.policy.packs import VOCABULARY, load_pack, pack_folders, parse_files
+from supportable.policy.pack_files import PARTS, pack_folders
+from supportable.policy.packs import load_pack, parse_files
 
 
 def named_pack(text: str) -> Pack:
@@ -59,14 +60,16 @@ def _files(folder: Path, revision: str, text: str) -> list[tuple[str, bytes]]:
     with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
         for member in archive:
             path = Path(member.name)
-            parts = path.parts
-            belongs = parts in (("pack.yaml",), (VOCABULARY,)) or (
-                len(parts) == 2 and parts[0] in ("clauses", "matrices") and path.suffix == ".yaml"
-            )
+            belongs = _place(path) is not None
             data = archive.extractfile(member) if belongs and member.isfile() else None
             if data is not None:
                 found.append((f"{folder.name}/{path.as_posix()}", data.read()))
     if not found:
         raise UsageError(f"`{text}` cannot be read: there was no pack at that revision", None, hint)
-    order = ("pack.yaml", VOCABULARY, "clauses", "matrices")
-    return sorted(found, key=lambda one: (order.index(one[0].split("/")[1]), one[0]))
+    return sorted(found, key=lambda one: (_place(Path(one[0].partition("/")[2])), one[0]))
+
+
+def _place(path: Path) -> int | None:
+    """Return the number of the part of a pack that a file is, `None` for any other file."""
+    parts = enumerate(("pack.yaml", *PARTS))
+    return next((place for place, part in parts if path.match(part) and len(path.parts) == part.count("/") + 1), None)

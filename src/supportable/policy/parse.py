@@ -227,10 +227,10 @@ def _clause(entry: Table, document: str, confidence: str, scope: Condition | Non
         until=_case_conditions(entry, "until", problems),
         documents=tuple(texts_of(entry, "documents", problems)),
         yields_to=tuple(_yields_to(one, problems) for one in tables_of(entry, "yields_to", problems, optional=True)),
-        examples=_examples(entry, problems),
+        examples=examples_of(entry, problems),
         dates=_effective(entry, problems),
-        failed=_saying(entry, "failed", problems),
-        fix=_saying(entry, "fix", problems),
+        failed=saying_of(entry, "failed", problems),
+        fix=saying_of(entry, "fix", problems),
         answers=tuple(texts_of(entry, "answers", problems)),
         offer=_offer(entry, problems),
         stance=_one_of(entry, "stance", STANCES, problems) if entry.get("stance") is not None else "",
@@ -254,7 +254,7 @@ def _offer(entry: Table, problems: Problems) -> Offer | None:
     return Offer(text_of(written, "name", problems), tuple(texts_of(written, "lifts", problems)), condition)
 
 
-def _saying(entry: Table, key: str, problems: Problems) -> str:
+def saying_of(entry: Table, key: str, problems: Problems) -> str:
     """Return a sentence with places for values; a place that nothing fills is a problem."""
     text = optional_text(entry, key) or ""
     for place in unknown_places(text):
@@ -281,7 +281,8 @@ def _case_conditions(entry: Table, key: str, problems: Problems) -> tuple[str, .
     return tuple(names)
 
 
-def _examples(entry: Table, problems: Problems) -> tuple[Example, ...]:
+def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
+    """Return the examples of a clause."""
     written = entry.get("examples")
     if written is None:
         return ()

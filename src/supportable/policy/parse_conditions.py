@@ -22,9 +22,10 @@ from supportable.facts.conditions import (
     Present,
     Same,
     Some,
+    walk,
 )
 from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.files.yaml_checks import Problems, near
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -78,6 +79,8 @@ def parse_test(field: str, node: Node, problems: Problems) -> Condition:
             parts.append(Is(field, _values(field, value.items if isinstance(value, Items) else [value], problems)))
         elif key.text in ("is_not", "none_of"):
             parts.append(Not(Is(field, _values(field, value.items if isinstance(value, Items) else [value], problems))))
+        elif key.text == "family":
+            parts.append(_of_families(field, value, problems))
         elif key.text == "present" and isinstance(value, Scalar) and value.text in ("true", "false"):
             parts.append(Present(field) if value.text == "true" else Not(Present(field)))
         else:
@@ -89,7 +92,52 @@ def parse_test(field: str, node: Node, problems: Problems) -> Condition:
     return parts[0] if len(parts) == 1 else All(tuple(parts))
 
 
-_OPERATOR_WORDS = ("is", "is_not", "one_of", "none_of", *OPERATORS, "present")
+_OPERATOR_WORDS = ("is", "is_not", "one_of", "none_of", *OPERATORS, "present", "family")
+
+
+def _of_families(field: str, node: Node, problems: Problems) -> Condition:
+    """Return "is any release of one of these families"."""
+    parts: list[Condition] = []
+    known = FIELDS[field].family_names
+    for name in node.items if isinstance(node, Items) else [node]:
+        text = name.text if isinstance(name, Scalar) else ""
+        if text in known:
+            parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
+        else:
+            problems.say(f"`{text}` is no family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
+    return parts[0] if len(parts) == 1 else Any(tuple(parts)) if parts else NEVER
+
+
+def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
+    """Return the condition under a key of a vocabulary's entry (see `facts/scopes.py`); without the key it always holds."""
+    node = entry.get(key)
+    condition = Always(TRUE) if node is None else parse_condition(node, problems)
+    if node is not None and any(isinstance(part, (Every, Some, Same, Count, InMatrix)) for part in walk(condition)):
+        problems.say(f"`{key}` is asked of one node at a time", node.place, "name the field itself: `{nodes.virtual: true}`")
+    return condition
+
+
+def topic_test(topic: str) -> Condition:
+    """Return "this topic is used"."""
+    return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)
+
+
+def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
+    """Return the fields of the topics that a name or a list of names stands for."""
+    found = []
+    for name in node.items if isinstance(node, Items) else [node] if node is not None else []:
+        text = name.text if isinstance(name, Scalar) else ""
+        if USES + text in TOPICS:
+            found.append(USES + text)
+        else:
+            known = (topic.removeprefix(USES) for topic in TOPICS)
+            problems.say(f"unknown topic `{text}`", name.place, near(text, known, "a vocabulary defines it under `topics:`"))
+    return tuple(found)
+
+
+def _uses(node: Node, problems: Problems) -> Condition:
+    parts = tuple(map(topic_test, parse_topics(node, problems)))
+    return parts[0] if len(parts) == 1 else All(parts) if parts else NEVER
 
 
 def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | _Absent, ...]:
@@ -195,4 +243,5 @@ _FORMS: dict[str, Callable[[Node, Problems], Condition]] = {
     "same": _same,
     "count": _count,
     "in_matrix": _in_matrix,
+    "uses": _uses,
 }

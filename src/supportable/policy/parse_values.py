@@ -43,3 +43,11 @@ def texts_of(table: Table, key: str, problems: Problems) -> list[str]:
         return [one.text for one in node.items if isinstance(one, Scalar)]
     problems.say(f"`{key}` is a list of words", node.place)
     return []
+
+
+def flag_of(table: Table, key: str, problems: Problems) -> bool:
+    """Return whether a key is `true`; one that is missing is not."""
+    node = table.get(key)
+    if node is not None and not (isinstance(node, Scalar) and node.text in ("true", "false")):
+        problems.say(f"`{key}` is `true` or `false`", node.place)
+    return isinstance(node, Scalar) and node.text == "true"

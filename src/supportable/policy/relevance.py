@@ -56,7 +56,7 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
         begin = len(questions)
         asked = list(_questions(pack))
         questions += asked
-        bare = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=())
+        bare = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=(), topic_rules=())
         documents = tuple(dict.fromkeys(one.citation.document for one in pack.clauses))
         known = bool(asked) or not pack.clauses
         heads.append(Head(pack=bare, clauses=len(pack.clauses), documents=documents, questions=(begin, len(questions)) if known else None))

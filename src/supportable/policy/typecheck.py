@@ -12,6 +12,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Eve
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import FALSE
 from supportable.policy.clauses import Clause, Pack, matrices_read
+from supportable.policy.topics import all_topic_clauses
 
 _EXAMPLE_KINDS = ("holds", "fails", "unknown")
 
@@ -22,6 +23,7 @@ def check(pack: Pack, place: Place, examples: bool = True) -> list[Problem]:
         *_check_names(pack, place),
         *_check_matrices(pack, place),
         *(one for clause in pack.clauses for one in _check_clause(clause, pack, examples)),
+        *(one for clause in all_topic_clauses(pack) for one in _check_clause(clause, pack, examples=False)),
     ]
 
 

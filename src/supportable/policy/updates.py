@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from supportable.policy import packs as pack_store
+from supportable.policy.pack_files import SHIPPED, pack_folders
 
 
 def updates_folder(environment: Mapping[str, str]) -> Path | None:
@@ -30,10 +31,10 @@ def updated_packs(folder: Path | None, named: Iterable[Path | str] = ()) -> tupl
     """Return the packs of a folder of updates that are newer than those that ship, and that no named pack takes the place of."""
     if folder is None or not folder.is_dir():
         return ()
-    own = {one.resolve().name for one in pack_store.pack_folders(tuple(Path(one) for one in named)) if one.parent != pack_store.SHIPPED}
+    own = {one.resolve().name for one in pack_folders(tuple(Path(one) for one in named)) if one.parent != SHIPPED}
     found = sorted(one for one in folder.iterdir() if (one / "pack.yaml").is_file())
     return tuple(one for one in found if one.name not in own and _is_newer(one))
 
 
 def _is_newer(folder: Path) -> bool:
-    return pack_store.revision_of(folder) > pack_store.revision_of(pack_store.SHIPPED / folder.name)
+    return pack_store.revision_of(folder) > pack_store.revision_of(SHIPPED / folder.name)

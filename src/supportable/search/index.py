@@ -18,9 +18,11 @@ from typing import TYPE_CHECKING, Any
 from supportable.answer.parts import Rule
 from supportable.errors import SupportableError
 from supportable.facts.dates import Dates
+from supportable.policy.cache import Cache
 from supportable.policy.clauses import Pack
 from supportable.policy.load import of_each
-from supportable.policy.packs import Cache, load_pack, pack_folders
+from supportable.policy.pack_files import pack_folders
+from supportable.policy.packs import load_pack
 from supportable.policy.question import Question
 from supportable.search.documents import keys_of
 from supportable.search.entries import Entry, TableRow, entries_of

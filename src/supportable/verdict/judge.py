@@ -29,6 +29,7 @@ from supportable.policy.compile import (
     listings_of,
 )
 from supportable.policy.evaluate import Evaluation, Read, evaluate
+from supportable.policy.topics import for_topics
 from supportable.verdict.deciding import DecidingFacts
 from supportable.verdict.ends import Ends, is_decided, merged_ends
 from supportable.verdict.explain import Explainer, explanation_of
@@ -325,7 +326,7 @@ def judge(deployment: Deployment, packs: Iterable[Compiled], waivers: Sequence[W
     """
     listings = listings_of(deployment)
     by_issuer: dict[str, list[tuple[Compiled, Outcomes, Mapping[int, str]]]] = {}
-    for compiled in packs:
+    for compiled in for_topics(packs, deployment):
         errors: Mapping[int, str] = {}
         try:
             outcomes = compiled.run(deployment.values, listings)

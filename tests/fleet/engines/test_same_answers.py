@@ -20,7 +20,8 @@ from supportable.fleet.engines.arrow import schema_of, table_of
 from supportable.fleet.rows import deployment_of_row, row_of
 from supportable.policy.clauses import Pack, select
 from supportable.policy.compile import compile_pack, listings_of
-from supportable.policy.packs import SHIPPED, load_pack
+from supportable.policy.pack_files import SHIPPED
+from supportable.policy.packs import load_pack
 from supportable.policy.parse_conditions import parse_condition
 from supportable.verdict.judge import Verdict, judge_by_reference
 

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from supportable.facts.fact import ABSENT, Value, _Absent
+from supportable.facts.fields import TOPICS
 
 if TYPE_CHECKING:
     from supportable.evidence.names.understanding import Understood
@@ -73,6 +74,7 @@ def issuer_called(text: str) -> str:
 
 
 def _named(field: str, value: Value | _Absent, *, full: bool) -> str:
+    field = TOPICS[field].like or field if field in TOPICS else field
     if value is ABSENT or isinstance(value, _Absent):
         return "none"
     if isinstance(value, bool):

@@ -12,7 +12,7 @@ from functools import lru_cache
 from supportable.errors import nearest
 from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.table import lines_joined
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 
 _GROUPS = {name.rpartition(".")[0] for name in FIELDS} | {name.partition(".")[0] for name in FIELDS}
 _OF_OTHER_THINGS = ("cluster.witness.", "directory.", "replication.", "contracts.", "changes.", "components.")
@@ -89,6 +89,8 @@ def label(field: str) -> str:
     >>> label("cluster.fencing_enabled"), label("nodes.corosync_version")
     ('fencing', 'corosync version')
     """
+    if field in TOPICS:
+        return TOPICS[field].meaning
     return _keys()[0].get(field) or field.rpartition(".")[2].replace("_", " ")
 
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
-from supportable.facts.vocabulary import ADDED, ON_ADDITION
+from supportable.facts.vocabulary import ADDED, ON_ADDITION, SHIPPED
 
 FOLDER = Path(__file__).parents[2] / "names"
 SERIES = "*"
@@ -45,7 +45,7 @@ def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
 
 def _text(file: str) -> str:
     """Return a table; that of values with the lines that packs added."""
-    added = [name for vocabulary in ADDED for name in vocabulary.names] if file == "values.yaml" else []
+    added = [name for vocabulary in (*SHIPPED, *ADDED) for name in vocabulary.names] if file == "values.yaml" else []
     return (FOLDER / file).read_text("utf-8") + "".join(f"\n{name.field}:\n  {name.value}: {name.line}" for name in added)
 
 

@@ -12,7 +12,7 @@ from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.table import names_of, table
 from supportable.facts.fact import Value, Words, _Absent
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, USES
 
 _FEW = 3
 _RELEASES = {"workload.product": "workload.release"}
@@ -56,6 +56,8 @@ def says_more(words: Words) -> bool:
 
 
 def _one(field: str, value: Value | _Absent) -> str:
+    if field.startswith(USES):
+        return label(field) if value is True else f"{label(field)}: {full_name_of(field, value)}"
     if isinstance(value, bool):
         named = table().get(field, {}).get(str(value).lower())
         return names_of(field, str(value).lower()).full if named else f"{label(field)}: {'yes' if value else 'no'}"

@@ -15,12 +15,12 @@ from supportable.errors import DeploymentFileError, Place, Problem, nearest
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.written_facts import Line, WrittenFacts
 from supportable.facts.fact import ABSENT, Listed, Observation, Source, Value, Words
-from supportable.facts.fields import FIELDS, LISTINGS, Field
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES, Field, topic_called
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _GROUPS = {name.rpartition(".")[0] for name in FIELDS} | {name.partition(".")[0] for name in FIELDS}
-_TOP = "|".join(sorted({name.partition(".")[0] for name in FIELDS} | {"deployment"}))
+_TOP = "|".join(sorted({name.partition(".")[0] for name in FIELDS} | {"deployment", "uses"}))
 # In YAML any key at the margin, in JSON the first key: other formats use the same words further in.
 _TOP_KEY = re.compile(rf"""(?m)\A\s*\{{\s*["'](?:{_TOP})["']\s*:|^["']?(?:{_TOP})["']?\s*:(?:\s|$)""".encode())
 _YEAR = re.compile(r"(?:19|20)[0-9]{2}(?:[ -]?[Rr]2)?$")
@@ -31,6 +31,7 @@ _MAIN_FIELD = {
 }  # fmt: skip
 """What a group is about where a text stands in its place: `os: RHEL 9.4`."""
 _FIELDS_HINT = "All fields: `supportable facts --fields`"
+_TOPICS_HINT = "All topics: `supportable facts --topics`"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -89,12 +90,35 @@ class _File:
                 if not _is_null(node) and (not isinstance(node, Scalar) or not node.text):
                     self.say("`deployment` is a name", node.place, "write `deployment: NAME`")
                 continue
-            name = _full_name("", key.text)
-            if name in LISTINGS:
+            name = _full_name("", key.text) if key.text != "uses" else None
+            if key.text == "uses":
+                self._topics(node)
+            elif name in LISTINGS:
                 self._listing(name, node)
             else:
                 self._entry(key, node, "", None, beside=tree)
         return self.facts.observations()
+
+    def _topics(self, node: Node) -> None:
+        """Read `uses`: a list of topics, some of them with a value, or a mapping of topics to their values."""
+        for item in node.items if isinstance(node, Items) else [node]:
+            if isinstance(item, Items):
+                self.say("`uses` is a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
+            elif isinstance(item, Table):
+                for key, value in item.pairs:
+                    self._topic(key, value)
+            elif not _is_null(item) and item.text not in ("", "none"):
+                self._topic(item, None)
+
+    def _topic(self, key: Scalar, value: Node | None) -> None:
+        name = topic_called(key.text)
+        if name is None:
+            known = [topic.removeprefix(USES) for topic in TOPICS]
+            self.say(f"unknown topic `{key.text}`", key.place, _nearest(key.text.lower(), known, _TOPICS_HINT))
+        elif value is None and TOPICS[name].kind != "boolean":
+            self.say(f"the topic `{key.text}` has a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
+        else:
+            self._field(TOPICS[name], value or Scalar("true", key.place), None, key)
 
     def _entry(self, key: Scalar, node: Node, prefix: str, item: str | None, *, beside: Node) -> None:
         """Read one key below a group; `beside` is the mapping that it stands in."""
@@ -120,7 +144,7 @@ class _File:
         full, right = prefix + key.text, misplaced(prefix, key.text)
         if right is None:
             near = [one[len(prefix) :].partition(".")[0] for one in FIELDS if one.startswith(prefix)]
-            candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment"))})
+            candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment", "uses"))})
             self.say(f"unknown field `{full}`", key.place, _nearest_field(key.text, candidates, prefix))
         elif not _is_null(node):
             self.facts.add(Words(words=full, text=f"no such key; did you mean {right}", fields=(), source=_source(key.place, full)))

@@ -1,0 +1,73 @@
+"""What the clauses say about the topics that a deployment uses. A stated topic that no clause allows or forbids is not covered."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from supportable.answer.coverage import Judged
+from supportable.answer.parts import Assumed, Fine
+from supportable.answer.settle import Settled
+from supportable.evidence.names import name_of
+from supportable.facts.fields import FIELDS, topics_in
+from supportable.policy.clauses import fields_read
+from supportable.policy.compile import FALSE, TRUE
+from supportable.policy.topics import topics_of
+
+
+class TopicResults(NamedTuple):
+    """What is allowed, on which conditions, the facts that an allowance waits for, and by topic the question that nothing answers."""
+
+    fine: tuple[Fine, ...] = ()
+    conditions: tuple[Assumed, ...] = ()
+    lacking: tuple[str, ...] = ()
+    not_covered: tuple[tuple[str, tuple[str, ...]], ...] = ()
+
+
+def topic_results(settled: Settled) -> TopicResults:
+    """Return what the clauses say about the topics of a deployment."""
+    stated = topics_of(settled.deployment)
+    if not stated:
+        return TopicResults()
+    about = [(judged, topics_read(judged)) for judged in settled.judged if judged.clause.part_of]
+    decided = {topic for judged, topics in about if judged.code in (TRUE, FALSE) for topic in topics}
+    waiting = {topic: missing for judged, topics in about if (missing := _missing(judged, settled)) for topic in set(topics) - decided}
+    allowed = [judged for judged, _ in about if judged.code == TRUE]
+    return TopicResults(
+        fine=tuple(map(fine_of, allowed)),
+        conditions=conditions_of(allowed),
+        lacking=tuple(field for topic in sorted(waiting) for field in waiting[topic]),
+        not_covered=tuple((_question(topic, settled), (topic,)) for topic in sorted(stated - decided - waiting.keys())),
+    )
+
+
+def topics_read(judged: Judged) -> list[str]:
+    """Return the topics that a clause is about."""
+    return topics_in(fields_read(judged.clause, judged.pack.matrices))
+
+
+def fine_of(judged: Judged) -> Fine:
+    """Return a clause that holds as its own sentence, with the title of its document."""
+    clause, pack, _ = judged
+    return Fine(pack.issuer, clause.id, f"{clause.says} ({pack.document(clause.citation.document).title})")
+
+
+def conditions_of(allowed: Iterable[Judged]) -> tuple[Assumed, ...]:
+    """Return the conditions on which clauses allow something, each once."""
+    reasons = {judged.clause.provided: judged.clause.says for judged in allowed if judged.clause.provided}
+    return tuple(condition(text, why=why) for text, why in reasons.items())
+
+
+def condition(text: str, *, why: str, fields: tuple[str, ...] = ()) -> Assumed:
+    """Return an assumption that the headline names: "Supported, if ..."."""
+    return Assumed(text=text, fields=fields, value=None, ask=True, why=why, if_so=text)
+
+
+def _missing(judged: Judged, settled: Settled) -> list[str]:
+    applies, requires = settled.looks.at(judged)
+    return [] if judged.code in (TRUE, FALSE) else [read.field for read in (*applies.missing, *requires.missing)]
+
+
+def _question(topic: str, settled: Settled) -> str:
+    value = settled.deployment.values[topic]
+    return f"Is this supported here: {FIELDS[topic].meaning}{'' if value is True else f', {name_of(topic, value)}'}?"

@@ -1,0 +1,47 @@
+"""Conditions outside clauses, which say where a default, a question or a phrase counts.
+
+They are ordinary conditions without `every`, `some`, `same`, `count` and tables, asked of the whole deployment and one node together.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from supportable.facts.conditions import All, Always, Any, Condition, Is, Not, Order, Present, holds, walk
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate
+
+ALWAYS: Condition = Always(TRUE)
+Known = Mapping[str, Value | _Absent]
+
+
+def fits(condition: Condition, known: Known) -> bool:
+    """Return whether a condition surely holds for known values.
+
+    >>> fits(Not(Is("nodes.virtual", (True,))), {"nodes.virtual": False}), fits(Not(Is("nodes.virtual", (True,))), {})
+    (True, False)
+    """
+    return truth_for(condition, known) is TRUE
+
+
+def truth_for(condition: Condition, known: Known) -> Truth:
+    """Return the truth of a condition for known values."""
+    if isinstance(condition, (Is, Order, Present)):
+        return holds(condition, known[condition.field]) if condition.field in known else UNKNOWN
+    if isinstance(condition, All):
+        truths = []
+        for part in condition.parts:
+            truths.append(truth_for(part, known))
+            if truths[-1] is FALSE:
+                return FALSE
+        return all_of(truths)
+    if isinstance(condition, Any):
+        return any_of([truth_for(part, known) for part in condition.parts])
+    if isinstance(condition, Not):
+        return negate(truth_for(condition.part, known))
+    return condition.truth if isinstance(condition, Always) else UNKNOWN
+
+
+def atoms_of(condition: Condition) -> Iterator[Is | Order | Present]:
+    """Yield the tests of single fields in a condition."""
+    return (part for part in walk(condition) if isinstance(part, (Is, Order, Present)))

@@ -1,0 +1,62 @@
+"""Where packs are, and which files a pack has."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from supportable.errors import Place, UsageError, reason_of
+
+SHIPPED = Path(__file__).parent.parent / "packs"
+BASE = SHIPPED / "base"
+"""The vocabulary that no vendor owns. It has no `pack.yaml`, because it has no issuer and no clauses."""
+
+VOCABULARY_PARTS = ("vocabulary.yaml", "vocabulary/*.yaml")
+PARTS = (*VOCABULARY_PARTS, "clauses/*.yaml", "matrices/*.yaml", "topics/*.yaml")
+
+Files = list[tuple[str, bytes]]
+"""Files of one pack: the name relative to the parent of its folder, and the bytes."""
+
+
+def pack_folders(extra: tuple[Path, ...] = ()) -> list[Path]:
+    """Return the folders of the packs that ship, and of `extra` (pack folders, or folders of pack folders).
+
+    A folder of `extra` takes the place of a pack that ships under the same name, so that a newer one can be used before a release has it.
+    """
+    more = pack_folders_in(extra)
+    names = {_name(folder) for folder in more}
+    shipped = [entry for entry in sorted(SHIPPED.iterdir()) if (entry / "pack.yaml").is_file() and entry.name not in names]
+    return [*shipped, *more]
+
+
+def _name(folder: Path) -> str:
+    # To resolve a path asks for every folder above it too; only these two kinds have another name than the last one written.
+    return folder.resolve().name if folder.name in ("", "..") or folder.is_symlink() else folder.name
+
+
+def pack_folders_in(paths: Sequence[Path]) -> list[Path]:
+    """Return the packs that a user named: each path is a pack, or a folder of packs."""
+    folders: list[Path] = []
+    for path in paths:
+        if (path / "pack.yaml").is_file():
+            folders.append(path)
+            continue
+        below = sorted(entry for entry in path.iterdir() if (entry / "pack.yaml").is_file()) if path.is_dir() else []
+        if not below:
+            raise UsageError(f"`{path}` is not a pack", None, "a pack is a folder with a `pack.yaml`")
+        folders.extend(below)
+    return folders
+
+
+def read_files(folder: Path, parts: Sequence[str] = PARTS) -> Files:
+    """Return `pack.yaml` and the other files of a pack in a fixed order."""
+    paths = [*([] if folder == BASE else [folder / "pack.yaml"]), *(path for part in parts for path in sorted(folder.glob(part)))]
+    try:
+        return [(f"{folder.name}/{path.relative_to(folder).as_posix()}", path.read_bytes()) for path in paths]
+    except OSError as error:
+        raise UsageError(f"pack `{folder.name}` cannot be read: {reason_of(error)}", Place(str(error.filename))) from None
+
+
+def is_vocabulary(file: str) -> bool:
+    """Return whether a file, named as in `Files`, is part of a vocabulary."""
+    return file.partition("/")[2].startswith(("vocabulary.", "vocabulary/"))

@@ -1,0 +1,65 @@
+"""`topics/*.yaml` of a pack -> what its clauses say about topics, and every problem found."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from supportable.facts.conditions import All, Always
+from supportable.facts.fields import USES
+from supportable.facts.scopes import ALWAYS
+from supportable.facts.truth import FALSE
+from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_nodes import Node, Table
+from supportable.policy.clauses import Pack, TopicRule
+from supportable.policy.parse import examples_of, saying_of
+from supportable.policy.parse_conditions import parse_condition, parse_topics, topic_test
+from supportable.policy.parse_values import optional_text, tables_of, text_of
+
+_KEYS = ("id", "uses", "unless_uses", "applies", "requires", "caps", "failed", "fix", "provided", "examples")
+
+
+def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems) -> tuple[TopicRule, ...]:
+    """Return the rules of all files."""
+    clauses = {clause.id for clause in pack.clauses}
+    rules: dict[str, TopicRule] = {}
+    for file in files:
+        if not isinstance(file, Table):
+            problems.say("a file of rules about topics is a mapping", file.place, "start with `parts:`")
+            continue
+        known_keys(file, ("parts",), problems)
+        for group in tables_of(file, "parts", problems):
+            known_keys(group, ("of", "rules"), problems)
+            parent = text_of(group, "of", problems)
+            if parent not in clauses:
+                problems.say(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "name a clause of this pack"))
+                continue
+            for rule in (_rule(entry, parent, problems) for entry in tables_of(group, "rules", problems)):
+                if rule.id in rules or rule.id in clauses:
+                    problems.say(f"clause `{rule.id}` is written twice", rule.place, "give one of them an `id` of its own")
+                elif rule.uses:
+                    rules[rule.id] = rule
+    return tuple(rules.values())
+
+
+def _rule(entry: Table, parent: str, problems: Problems) -> TopicRule:
+    known_keys(entry, _KEYS, problems)
+    if entry.get("uses") is None:
+        problems.say("a rule about a topic needs `uses`", entry.place, "write `uses: TOPIC`")
+    uses, caps = parse_topics(entry.get("uses"), problems), optional_text(entry, "caps")
+    applies, requires = (node and parse_condition(node, problems) for node in (entry.get("applies"), entry.get("requires")))
+    for key in ("failed", "fix") if caps else ("caps",) if requires or entry.get("failed") else ():
+        text_of(entry, key, problems)
+    return TopicRule(
+        id=f"{parent}.{optional_text(entry, 'id') or '-'.join(topic.removeprefix(USES) for topic in uses)}",
+        part_of=parent,
+        uses=uses,
+        unless_uses=parse_topics(entry.get("unless_uses"), problems),
+        applies=All((*map(topic_test, uses), *([applies] if applies else []))) if uses else ALWAYS,
+        requires=requires or (Always(FALSE) if caps else None),
+        caps=caps,
+        failed=saying_of(entry, "failed", problems),
+        fix=saying_of(entry, "fix", problems),
+        provided=optional_text(entry, "provided") or "",
+        place=entry.place,
+        examples=examples_of(entry, problems),
+    )

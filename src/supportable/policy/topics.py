@@ -1,0 +1,110 @@
+"""Selects the clauses about topics: each counts only where its topics are stated, as a clause counts only on its dates.
+
+In a selected clause, a topic that is not stated is not used.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+
+from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Not, Order, Present, Some, holds
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT
+from supportable.facts.fields import FIELDS, USES
+from supportable.policy.clauses import Clause, Pack, TopicRule, digest_of
+from supportable.policy.compile import Compiled, compile_pack
+
+_KEPT_MAX = 512
+_KEPT: dict[tuple[int, frozenset[str]], tuple[Compiled, Compiled | None]] = {}
+"""By the identity of a pack, which an entry keeps alive; emptied when it grows."""
+
+
+def topics_of(deployment: Deployment) -> frozenset[str]:
+    """Return the topics that a deployment is stated to use."""
+    return frozenset(
+        name for name, value in deployment.values.items() if name.startswith(USES) and value is not False and value is not ABSENT
+    )
+
+
+def topic_clauses(pack: Pack, stated: Collection[str]) -> tuple[Clause, ...]:
+    """Return the clauses about these topics, as far as the clauses that they are part of are in the pack."""
+    rules = [rule for rule in pack.topic_rules if all(topic in stated for topic in rule.uses)]
+    return tuple(_clauses(pack, [rule for rule in rules if not any(topic in stated for topic in rule.unless_uses)], stated))
+
+
+def all_topic_clauses(pack: Pack) -> tuple[Clause, ...]:
+    """Return every clause about a topic, with its conditions as they are written."""
+    return tuple(_clauses(pack, pack.topic_rules, None))
+
+
+def with_topics(pack: Pack, stated: Collection[str]) -> Pack:
+    """Return a pack in which the clauses about these topics stand among the others, and no further ones can be selected."""
+    return pack._replace(clauses=(*pack.clauses, *topic_clauses(pack, stated)), topic_rules=()) if stated else pack
+
+
+def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Compiled]:
+    """Return compiled packs, each followed by a small one with its clauses about the topics of a deployment, if it has any."""
+    stated = topics_of(deployment)
+    found = [compiled for compiled in packs if not is_about_topics(compiled.pack)]
+    return [one for compiled in found for one in (compiled, _compiled(compiled, stated)) if one] if stated else found
+
+
+def is_about_topics(pack: Pack) -> bool:
+    """Return whether a pack is one of the small ones that `for_topics` adds."""
+    return bool(pack.clauses and pack.clauses[0].part_of)
+
+
+def only_topics(pack: Pack, clauses: Iterable[Clause]) -> Compiled:
+    """Return a pack that has nothing but these clauses about topics."""
+    return compile_pack(pack._replace(clauses=tuple(clauses), topic_rules=(), set_aside=(), looked_for=(), no_rules=()))
+
+
+def _compiled(compiled: Compiled, stated: frozenset[str]) -> Compiled | None:
+    if not compiled.pack.topic_rules:
+        return None
+    key = (id(compiled), stated)
+    kept = _KEPT.get(key)
+    if kept is None:
+        if len(_KEPT) >= _KEPT_MAX:
+            _KEPT.clear()
+        clauses = topic_clauses(compiled.pack, stated)
+        kept = _KEPT[key] = (compiled, only_topics(compiled.pack, clauses) if clauses else None)
+    return kept[1]
+
+
+def _clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str] | None) -> Iterable[Clause]:
+    parents = {clause.id: clause for clause in pack.clauses} if rules else {}
+    for rule in (rule for rule in rules if rule.part_of in parents):
+        parent = parents[rule.part_of]
+        clause = Clause(
+            id=rule.id,
+            kind="requirement" if rule.caps else "statement",
+            applies=All((parent.applies, closed(rule.applies, stated))),
+            requires=rule.requires and closed(rule.requires, stated),
+            caps=rule.caps,
+            says=parent.says,
+            why=parent.why,
+            citation=parent.citation._replace(sentences=()),
+            confidence=parent.confidence,
+            place=rule.place,
+            examples=rule.examples,
+            dates=parent.dates,
+            failed=rule.failed,
+            fix=rule.fix,
+            part_of=parent.id,
+            provided=rule.provided,
+        )
+        yield clause._replace(digest=digest_of(clause, pack.matrices))
+
+
+def closed(condition: Condition, stated: Collection[str] | None) -> Condition:
+    """Return a condition in which the topics that are not stated are not used; as it is for `None`."""
+    match condition:
+        case Is(field) | Order(field) | Present(field) if stated is not None and field.startswith(USES) and field not in stated:
+            return Always(holds(condition, False if FIELDS[field].kind == "boolean" else ABSENT))
+        case All(parts) | Any(parts):
+            return type(condition)(tuple(closed(part, stated) for part in parts))
+        case Not(part) | Every(_, part) | Some(_, part):
+            return condition._replace(part=closed(part, stated))
+        case _:
+            return condition

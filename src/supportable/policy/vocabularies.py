@@ -1,0 +1,79 @@
+"""Fills the catalogue from the vocabularies of packs, from the cache where that holds them."""
+
+from __future__ import annotations
+
+import os
+from _pickle import dumps  # the same function as in `pickle`, whose import is a twentieth of a check
+from collections.abc import Sequence
+from pathlib import Path
+from zlib import adler32, crc32
+
+from supportable.facts import vocabulary
+from supportable.facts.vocabulary import Vocabulary
+from supportable.policy.cache_files import cache_folder, code_states, read_trusted, save, states
+from supportable.policy.pack_files import BASE, SHIPPED, VOCABULARY_PARTS, Files, is_vocabulary, pack_folders_in, read_files
+
+
+def load_shipped() -> None:
+    """Fill the catalogue from the packs that ship. The package does so when it is imported."""
+    with os.scandir(SHIPPED) as entries:
+        others = sorted(entry.path for entry in entries if entry.is_dir() and entry.name != BASE.name)
+    _load([str(BASE), *others], vocabulary.SHIPPED)
+
+
+def load_vocabularies(extra: Sequence[Path | str]) -> None:
+    """Add the vocabularies of some packs to the catalogue. Do so before evidence is read, which may name their fields and values."""
+    folders = [folder.absolute() for folder in pack_folders_in([Path(path) for path in extra])]
+    _load([str(folder) for folder in folders if folder.parent != SHIPPED], vocabulary.ADDED)
+
+
+def add_stored(files: Files) -> None:
+    """Add the vocabulary among the files of a pack, as a case has them. It does not replace the tables of a pack that is loaded."""
+    digest = _digest(files)
+    if not any(is_vocabulary(name) for name, _ in files) or any(one.digest == digest for one in (*vocabulary.SHIPPED, *vocabulary.ADDED)):
+        return
+    with vocabulary.LOCK:
+        (stored,) = _parsed([files])
+        loaded = vocabulary.latest(stored.pack)
+        vocabulary.add([stored if loaded is None else stored._replace(tables=loaded.tables)])
+
+
+def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
+    found = {folder: state for folder in folders if (state := _state(folder))}
+    if not found:
+        return
+    cache = cache_folder(os.environ)
+    path = cache and cache / f"vocabulary-{crc32(os.pathsep.join(found).encode(errors='replace')):08x}.pack"
+    shipped = [] if into is vocabulary.SHIPPED else [one.digest for one in vocabulary.SHIPPED]
+    # The `pack.yaml` of a user's pack may be edited, and it names the issuer.
+    stamp = (code_states(), shipped, list(found.values()), [states(folder) for folder in found if shipped])
+    with vocabulary.LOCK:
+        kept = path and read_trusted(path)
+        if isinstance(kept, tuple) and kept[0] == stamp:
+            vocabulary.add(kept[1], into)
+            return
+        parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in found])
+        vocabulary.add(parsed, into)
+    if path:
+        save(path, dumps((stamp, parsed)))
+
+
+def _state(folder: str) -> list[tuple[str, int, int]]:
+    found = states(f"{folder}/vocabulary")
+    try:
+        single = os.stat(f"{folder}/vocabulary.yaml")  # noqa: PTH116 - a `Path` for each pack would slow every start
+    except OSError:
+        return found
+    return [("", single.st_size, single.st_mtime_ns), *found]
+
+
+def _parsed(packs: Sequence[Files]) -> list[Vocabulary]:
+    # Only a vocabulary that is not in the cache needs YAML and the parser.
+    from supportable.policy.parse_vocabulary import parse_vocabularies
+
+    return [parsed._replace(digest=_digest(files)) for parsed, files in zip(parse_vocabularies(packs), packs, strict=True)]
+
+
+def _digest(files: Files) -> str:
+    data = b"\0".join(data for name, data in files if is_vocabulary(name) or name.partition("/")[2] == "pack.yaml")
+    return f"{crc32(data):08x}{adler32(data):08x}"
