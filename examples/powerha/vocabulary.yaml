@@ -13,3 +13,9 @@ fields:
     meaning: repository disks of PowerHA, the spare ones included
     question: How many repository disks does the cluster have, the spare ones included?
     collect: ask the administrator
+
+topics:
+  live-partition-mobility: {name: Live Partition Mobility}
+  concurrent-volume-groups: {name: concurrent volume groups}
+  workload-partitions: {name: workload partitions}
+  powerha-resource-groups: {name: number of PowerHA resource groups, kind: integer}

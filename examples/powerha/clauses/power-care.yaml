@@ -66,3 +66,20 @@ clauses:
         - {cluster: {service: powerha, repository_disks: 1}}
       unknown:
         - {cluster: {service: powerha}}
+
+  - id: power-care.features
+    kind: statement
+    says: Live Partition Mobility is covered from AIX 7.3 on, and enhanced concurrent volume groups are; workload partitions are not.
+    section: line 6
+    words: Live Partition Mobility is covered from AIX 7.3 on
+    asked:
+      - Can we move a PowerHA node with LPM?
+      - Are WPARs covered?
+
+  - id: power-care.size
+    kind: statement
+    says: A PowerHA cluster has at most 64 resource groups.
+    section: line 7
+    words: A cluster has at most 64 resource groups
+    asked:
+      - How many resource groups can PowerHA have?

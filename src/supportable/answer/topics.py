@@ -69,5 +69,5 @@ def _missing(judged: Judged, settled: Settled) -> list[str]:
 
 
 def _question(topic: str, settled: Settled) -> str:
-    value = settled.deployment.values[topic]
+    value = settled.deployment.values.get(topic, True)
     return f"Is this supported here: {FIELDS[topic].meaning}{'' if value is True else f', {name_of(topic, value)}'}?"

@@ -184,10 +184,19 @@ class Clause(NamedTuple):
         return self.requires is not None
 
 
-class TopicRule(NamedTuple):
-    """What a clause says about topics. It becomes a clause of its own where all of `uses` and none of `unless_uses` are stated.
+class TopicGroup(NamedTuple):
+    """What the topic rules of one clause are tested on: one `example` within the clause's scope, and more `examples` of that scope."""
 
-    That clause shares citation, scope and dates with the clause that it is `part_of`. Without `requires` it allows the topics.
+    place: Place
+    example: Example | None
+    examples: tuple[Example, ...]
+
+
+class TopicRule(NamedTuple):
+    """What a clause says about topics. It becomes a clause of its own where all of `uses` are stated.
+
+    That clause shares citation, scope and dates with the clause that it is `part_of`, and does not apply beside one of `unless_uses`.
+    Without `requires` it allows the topics. `applies` tests each of `uses`, and then the rule's own condition.
     """
 
     id: str
@@ -202,6 +211,8 @@ class TopicRule(NamedTuple):
     provided: str
     place: Place
     examples: tuple[Example, ...] = ()
+    group: TopicGroup | None = None
+    digest: str = ""
 
 
 class NoRule(NamedTuple):

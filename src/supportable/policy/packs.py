@@ -10,6 +10,7 @@ from supportable.errors import PackError, Place, Problem, SupportableError, reas
 from supportable.files.yaml_nodes import Node
 from supportable.policy.clauses import Pack, digest_of
 from supportable.policy.pack_files import SHIPPED, is_vocabulary, read_files
+from supportable.policy.topics import all_topic_clauses
 from supportable.policy.vocabularies import add_stored, load_vocabularies
 
 if TYPE_CHECKING:
@@ -89,12 +90,21 @@ def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True
         pack = parse_pack(head, clause_files, matrix_files, problems)
     if pack is not None:
         topic_files = [tree for file, tree in trees if "/topics/" in file]
-        pack = pack._replace(topic_rules=parse_topic_rules(topic_files, pack, problems))
+        pack = pack._replace(topic_rules=parse_topic_rules(topic_files, pack, problems, examples=examples))
     if pack is not None and not problems:
         problems.extend(check(pack, Place(f"{name}/pack.yaml"), examples))
     if problems or pack is None:
         raise PackError([*_from_the_future(files, name), *(problems or [Problem("the pack has no `pack.yaml`", Place(name))])])
-    return pack._replace(clauses=tuple(clause._replace(digest=digest_of(clause, pack.matrices)) for clause in pack.clauses))
+    return _with_digests(pack)
+
+
+def _with_digests(pack: Pack) -> Pack:
+    """Add the digests, of clauses as they are written: the same on every day and for every deployment."""
+    rules = zip(pack.topic_rules, all_topic_clauses(pack), strict=True)
+    return pack._replace(
+        clauses=tuple(clause._replace(digest=digest_of(clause, pack.matrices)) for clause in pack.clauses),
+        topic_rules=tuple(rule._replace(digest=digest_of(clause, pack.matrices)) for rule, clause in rules),
+    )
 
 
 _REVISION = re.compile(rb"^revision: *[\"']?([^\"'\n]*)", re.M)

@@ -295,11 +295,11 @@ def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
         if not isinstance(node, Items):
             problems.say(f"`{kind.text}` is a list of deployments", node.place, "write `- {field: value, ...}`")
             continue
-        found.extend(_example(kind.text, one, problems) for one in node.items)
+        found.extend(example_of(kind.text, one, problems) for one in node.items)
     return tuple(found)
 
 
-def _example(kind: str, node: Node, problems: Problems) -> Example:
+def example_of(kind: str, node: Node, problems: Problems) -> Example:
     """Return one example; `as_of` and `known` stand beside the facts."""
     if not isinstance(node, Table):
         return Example(kind, node, node.place)

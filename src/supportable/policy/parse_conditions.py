@@ -29,6 +29,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.files.yaml_checks import Problems, near
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.policy.topics import topic_test
 
 NEVER: Condition = Always(FALSE)
 IF_EMPTY = {"holds": TRUE, "fails": FALSE, "unknown": UNKNOWN}
@@ -115,11 +116,6 @@ def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
     if node is not None and any(isinstance(part, (Every, Some, Same, Count, InMatrix)) for part in walk(condition)):
         problems.say(f"`{key}` is asked of one node at a time", node.place, "name the field itself: `{nodes.virtual: true}`")
     return condition
-
-
-def topic_test(topic: str) -> Condition:
-    """Return "this topic is used"."""
-    return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)
 
 
 def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:

@@ -10,16 +10,17 @@ from supportable.facts.scopes import ALWAYS
 from supportable.facts.truth import FALSE
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Node, Table
-from supportable.policy.clauses import Pack, TopicRule
-from supportable.policy.parse import examples_of, saying_of
-from supportable.policy.parse_conditions import parse_condition, parse_topics, topic_test
+from supportable.policy.clauses import Pack, TopicGroup, TopicRule
+from supportable.policy.parse import example_of, examples_of, saying_of
+from supportable.policy.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parse_values import optional_text, tables_of, text_of
+from supportable.policy.topics import topic_test
 
 _KEYS = ("id", "uses", "unless_uses", "applies", "requires", "caps", "failed", "fix", "provided", "examples")
 
 
-def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems) -> tuple[TopicRule, ...]:
-    """Return the rules of all files."""
+def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, examples: bool) -> tuple[TopicRule, ...]:
+    """Return the rules of all files, with or without their examples."""
     clauses = {clause.id for clause in pack.clauses}
     rules: dict[str, TopicRule] = {}
     for file in files:
@@ -28,17 +29,23 @@ def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems) -> 
             continue
         known_keys(file, ("parts",), problems)
         for group in tables_of(file, "parts", problems):
-            known_keys(group, ("of", "rules"), problems)
+            known_keys(group, ("of", "example", "examples", "rules"), problems)
             parent = text_of(group, "of", problems)
             if parent not in clauses:
                 problems.say(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "name a clause of this pack"))
                 continue
+            tested_on = _group(group, problems) if examples else None
             for rule in (_rule(entry, parent, problems) for entry in tables_of(group, "rules", problems)):
                 if rule.id in rules or rule.id in clauses:
                     problems.say(f"clause `{rule.id}` is written twice", rule.place, "give one of them an `id` of its own")
                 elif rule.uses:
-                    rules[rule.id] = rule
+                    rules[rule.id] = rule._replace(group=tested_on) if examples else rule._replace(examples=())
     return tuple(rules.values())
+
+
+def _group(group: Table, problems: Problems) -> TopicGroup:
+    example = group.get("example")
+    return TopicGroup(group.place, None if example is None else example_of("holds", example, problems), examples_of(group, problems))
 
 
 def _rule(entry: Table, parent: str, problems: Problems) -> TopicRule:

@@ -9,9 +9,9 @@ from collections.abc import Collection, Iterable, Sequence
 
 from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Not, Order, Present, Some, holds
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT
+from supportable.facts.fact import ABSENT, Absent, Known, _Absent
 from supportable.facts.fields import FIELDS, USES
-from supportable.policy.clauses import Clause, Pack, TopicRule, digest_of
+from supportable.policy.clauses import Clause, Pack, TopicRule
 from supportable.policy.compile import Compiled, compile_pack
 
 _KEPT_MAX = 512
@@ -20,16 +20,31 @@ _KEPT: dict[tuple[int, frozenset[str]], tuple[Compiled, Compiled | None]] = {}
 
 
 def topics_of(deployment: Deployment) -> frozenset[str]:
-    """Return the topics that a deployment is stated to use."""
-    return frozenset(
-        name for name, value in deployment.values.items() if name.startswith(USES) and value is not False and value is not ABSENT
-    )
+    """Return the topics that a deployment is stated to use, and those on which its sources disagree."""
+    values = deployment.values
+    return frozenset(name for name in deployment.facts if name.startswith(USES) and values.get(name) is not unused(name))
+
+
+def unused(topic: str) -> bool | _Absent:
+    """Return the value of a topic that is not used."""
+    return False if FIELDS[topic].kind == "boolean" else ABSENT
+
+
+def topic_test(topic: str) -> Condition:
+    """Return "this topic is used"."""
+    return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)
+
+
+def with_unused(deployment: Deployment, topics: Iterable[str]) -> Deployment:
+    """Return a deployment that is known not to use those of these topics that it does not state."""
+    values = {topic: unused(topic) for topic in topics if topic not in deployment.facts}
+    facts = {topic: Absent() if value is ABSENT else Known(False) for topic, value in values.items()}
+    return deployment._replace(facts={**deployment.facts, **facts}, values={**deployment.values, **values}) if values else deployment
 
 
 def topic_clauses(pack: Pack, stated: Collection[str]) -> tuple[Clause, ...]:
     """Return the clauses about these topics, as far as the clauses that they are part of are in the pack."""
-    rules = [rule for rule in pack.topic_rules if all(topic in stated for topic in rule.uses)]
-    return tuple(_clauses(pack, [rule for rule in rules if not any(topic in stated for topic in rule.unless_uses)], stated))
+    return tuple(_clauses(pack, [rule for rule in pack.topic_rules if all(topic in stated for topic in rule.uses)], stated))
 
 
 def all_topic_clauses(pack: Pack) -> tuple[Clause, ...]:
@@ -40,6 +55,17 @@ def all_topic_clauses(pack: Pack) -> tuple[Clause, ...]:
 def with_topics(pack: Pack, stated: Collection[str]) -> Pack:
     """Return a pack in which the clauses about these topics stand among the others, and no further ones can be selected."""
     return pack._replace(clauses=(*pack.clauses, *topic_clauses(pack, stated)), topic_rules=()) if stated else pack
+
+
+def with_all_topics(pack: Pack) -> Pack:
+    """Return a pack in which every clause about a topic stands among the others, for tools that show or compare clauses."""
+    return pack._replace(clauses=(*pack.clauses, *all_topic_clauses(pack)), topic_rules=()) if pack.topic_rules else pack
+
+
+def compiled_with_topics(packs: Iterable[Compiled], stated: Collection[str]) -> list[Compiled]:
+    """Return compiled packs `with_topics`. Whatever they judge needs a value for each of these topics: see `with_unused`."""
+    merged = [(compiled, with_topics(compiled.pack, stated)) for compiled in packs]
+    return [compiled if len(pack.clauses) == len(compiled.pack.clauses) else compile_pack(pack) for compiled, pack in merged]
 
 
 def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Compiled]:
@@ -76,10 +102,11 @@ def _clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str] | N
     parents = {clause.id: clause for clause in pack.clauses} if rules else {}
     for rule in (rule for rule in rules if rule.part_of in parents):
         parent = parents[rule.part_of]
-        clause = Clause(
+        unless = (Not(topic_test(topic)) for topic in rule.unless_uses if stated is None or topic in stated)
+        yield Clause(
             id=rule.id,
             kind="requirement" if rule.caps else "statement",
-            applies=All((parent.applies, closed(rule.applies, stated))),
+            applies=All((parent.applies, closed(rule.applies, stated), *unless)),
             requires=rule.requires and closed(rule.requires, stated),
             caps=rule.caps,
             says=parent.says,
@@ -87,21 +114,22 @@ def _clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str] | N
             citation=parent.citation._replace(sentences=()),
             confidence=parent.confidence,
             place=rule.place,
+            yields_to=parent.yields_to,
             examples=rule.examples,
+            digest=rule.digest,
             dates=parent.dates,
             failed=rule.failed,
             fix=rule.fix,
             part_of=parent.id,
             provided=rule.provided,
         )
-        yield clause._replace(digest=digest_of(clause, pack.matrices))
 
 
 def closed(condition: Condition, stated: Collection[str] | None) -> Condition:
     """Return a condition in which the topics that are not stated are not used; as it is for `None`."""
     match condition:
         case Is(field) | Order(field) | Present(field) if stated is not None and field.startswith(USES) and field not in stated:
-            return Always(holds(condition, False if FIELDS[field].kind == "boolean" else ABSENT))
+            return Always(holds(condition, unused(field)))
         case All(parts) | Any(parts):
             return type(condition)(tuple(closed(part, stated) for part in parts))
         case Not(part) | Every(_, part) | Some(_, part):

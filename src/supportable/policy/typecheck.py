@@ -9,9 +9,9 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, Problem, nearest
 from supportable.facts.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Same, Some
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, USES, topics_in
 from supportable.facts.truth import FALSE
-from supportable.policy.clauses import Clause, Pack, matrices_read
+from supportable.policy.clauses import Clause, Pack, fields_read, matrices_read
 from supportable.policy.topics import all_topic_clauses
 
 _EXAMPLE_KINDS = ("holds", "fails", "unknown")
@@ -24,7 +24,16 @@ def check(pack: Pack, place: Place, examples: bool = True) -> list[Problem]:
         *_check_matrices(pack, place),
         *(one for clause in pack.clauses for one in _check_clause(clause, pack, examples)),
         *(one for clause in all_topic_clauses(pack) for one in _check_clause(clause, pack, examples=False)),
+        *_check_topics(pack),
     ]
+
+
+def _check_topics(pack: Pack) -> Iterator[Problem]:
+    """A clause that read a topic would ask about it wherever nobody states it."""
+    for clause in pack.clauses:
+        for topic in topics_in(fields_read(clause, pack.matrices))[:1]:
+            hint = f"write a rule in `topics/*.yaml` with `of: {clause.id}`"
+            yield Problem(f"`{clause.id}` reads the topic `{topic.removeprefix(USES)}`", clause.place, hint)
 
 
 def _check_names(pack: Pack, place: Place) -> Iterator[Problem]:
