@@ -30,7 +30,7 @@ def _contradictions(answer: Answer, ground: Ground, *, settled: Settled) -> Iter
     decided = {one.clause.id: one for one in settled.judged if one.code in (TRUE, FALSE)}
     blamed = {one.clause for one in answer.findings}
     cited = blamed | {one.clause for one in answer.fine}
-    for clause in (one for compiled in ground.packs for one in compiled.pack.clauses if one.yields_to):
+    for clause in (one for compiled in ground.packs for one in compiled.pack.clauses if one.yields_to and not one.part_of):
         for rule in clause.yields_to:
             prevailing = decided.get(rule.clause)
             if prevailing is None or rule.rule not in _RULES:

@@ -57,8 +57,9 @@ def diff_packs(before: str, after: str, as_of: str, form: str, width: int) -> Di
     from supportable.authoring.diff import pack_changes
     from supportable.authoring.diff_effects import pack_effects
     from supportable.policy.pack_revisions import named_pack
+    from supportable.policy.topics import with_all_topics
 
-    packs = named_pack(before), named_pack(after)
+    packs = with_all_topics(named_pack(before)), with_all_topics(named_pack(after))
     changes, effects = pack_changes(*packs), pack_effects(*packs, as_of)
     names = before, after
     report = (

@@ -14,10 +14,12 @@ from supportable.answer.sentences import cell_in_words
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix, Row
+from supportable.facts.fields import USES
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
-from supportable.policy.clauses import Clause, Pack
+from supportable.policy.clauses import Clause, Pack, TopicRule
 from supportable.policy.condition_words import condition_lines
+from supportable.policy.topics import all_topic_clauses, ruling_of
 
 SCHEMA = "supportable/packs/1"
 
@@ -46,7 +48,8 @@ def _tier(leaves: str | None, pack: dict[str, Any]) -> str:
 
 def pack_values(pack: Pack) -> dict[str, Any]:
     """Return one pack as plain values."""
-    citations = dict(pack.matrix_citations)
+    citations, clauses = dict(pack.matrix_citations), {clause.id for clause in pack.clauses}
+    rules = [rule for rule in pack.topic_rules if rule.part_of in clauses]
     return {
         "id": pack.id,
         "issuer": pack.issuer,
@@ -55,6 +58,7 @@ def pack_values(pack: Pack) -> dict[str, Any]:
         "tiers": [{"id": one.id, "label": one.label, "level": one.level.word, "why": one.why} for one in pack.tiers],
         "documents": [one._asdict() for one in pack.documents],
         "clauses": [_clause(one) for one in pack.clauses],
+        "topic_clauses": [_topic_clause(*pair) for pair in zip(rules, all_topic_clauses(pack), strict=True)],
         "tables": [{**_table(one), "document": citations[one.id].document, "section": citations[one.id].section} for one in pack.matrices],
     }
 
@@ -78,6 +82,16 @@ def _clause(clause: Clause) -> dict[str, Any]:
         "from": clause.dates.since,
         "until": clause.dates.until,
         "digest": clause.digest,
+    }
+
+
+def _topic_clause(rule: TopicRule, clause: Clause) -> dict[str, Any]:
+    return {
+        **_clause(clause),
+        "part_of": rule.part_of,
+        "topics": {topic.removeprefix(USES): label(topic) for topic in rule.uses},
+        "ruling": ruling_of(clause),
+        "provided": rule.provided or None,
     }
 
 

@@ -19,6 +19,7 @@ from supportable.policy.load import check_documents, compiled_packs, load_packs,
 from supportable.policy.pack_files import pack_folders
 from supportable.policy.packs import load_pack
 from supportable.policy.question import Question
+from supportable.policy.topics import with_all_topics
 from supportable.verdict.judge import outcome_of
 
 
@@ -201,7 +202,7 @@ def explain(words: Sequence[str], question: Question, width: int) -> str:
     found = clause_search.clauses_about([one.pack for one in compiled_packs(question)], words) if "." not in clause_id else []
     if found:
         return clause_search.render(found, width)
-    loaded = load_packs(question.packs)
+    loaded = [with_all_topics(pack) for pack in load_packs(question.packs)]
     for pack in loaded:
         for clause in pack.clauses:
             if clause.id == clause_id:

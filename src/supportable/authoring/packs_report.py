@@ -14,6 +14,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar
 from supportable.pages.words import filled
 from supportable.policy.clauses import Clause, Pack, fields_read
 from supportable.policy.condition_words import condition_lines
+from supportable.policy.topics import all_topic_clauses, ruling_of
 from supportable.verdict.words import CONFIDENCE_WORDS, cited
 
 
@@ -44,6 +45,7 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
             "Digest",
             *filled(f"{clause.digest}: a waiver of this clause names it, and comes up again when it is another", width, 2, 2),
         ]
+    lines += _topic_lines(clause, pack, width)
     lines += ["", "Why", *filled(clause.why, width, 2, 2)] if clause.why else []
     for other in clause.yields_to:
         lines += [
@@ -72,6 +74,15 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
         lines += ["", "Examples"]
         lines += [line for one in clause.examples for line in filled(f"{one.kind}: {_written(one.deployment)}", width, 2, 6)]
     return "\n".join(lines) + "\n"
+
+
+def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
+    """Return what a clause about a topic rules and is part of, or the clauses about topics that are part of this one."""
+    if clause.part_of:
+        ruling = f"{clause.failed} Fix: {clause.fix}" if clause.caps else f"allowed{clause.provided and f', provided {clause.provided}'}"
+        return ["", "About a topic", *filled(ruling, width, 2, 2), *filled(f"part of {clause.part_of}", width, 2, 2)]
+    parts = [f"  {part.id} ({ruling_of(part)})" for part in pack.clauses if part.part_of == clause.id]
+    return ["", "Topics", *parts] if parts else []
 
 
 def _matrices(clause: Clause, pack: Pack) -> list[Matrix]:
@@ -119,10 +130,12 @@ def show(pack: Pack, width: int) -> str:
     """Return one pack: its tiers, and its clauses by document."""
     lines = [f"{pack.id} (revision {pack.revision}, issuer {pack.issuer})", *filled(pack.subject, width, 2, 2), "", "Tiers, best first"]
     lines += [line for tier in pack.tiers for line in filled(f"{tier.label}: {tier.level.word}. {tier.why}", width, 2, 6)]
+    parts = all_topic_clauses(pack)
     for document in pack.documents:
         lines += ["", *filled(f"{document.id}: {document.title} ({document.revision})", width, 0, 2)]
         for clause in (one for one in pack.clauses if one.citation.document == document.id):
             lines += filled(f"{clause.id} ({clause.kind}): {clause.says}", width, 2, 6)
+            lines += [f"    {part.id} ({ruling_of(part)})" for part in parts if part.part_of == clause.id]
     return "\n".join(lines) + "\n"
 
 

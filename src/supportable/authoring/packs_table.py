@@ -57,7 +57,9 @@ def _cells(document: Document, pack: Pack, held: set[str]) -> Iterator[str]:
     yield f"{name}: {_plain(document.title)}"
     yield _plain(document.revision)
     yield document.published or (f"not before {document.not_before}" if document.not_before else "no date")
-    yield ", ".join(counted(kinds[kind], kind) for kind in KINDS if kinds[kind]) or "none"
+    ids = {clause.id for clause in clauses}
+    kinds["topic rule"] = sum(rule.part_of in ids for rule in pack.topic_rules)
+    yield ", ".join(counted(kinds[kind], kind) for kind in (*KINDS, "topic rule") if kinds[kind]) or "none"
     yield _sentences(document, pack)
     yield CONFIDENCE_WORDS[document.confidence] or "read in full"
     absent = dict.fromkeys(name for one in clauses for name in one.documents if name not in held)

@@ -58,8 +58,9 @@ def deployment_schema() -> Schema:
 
 def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
-    in_vocabulary = {"anyOf": [{"required": [key]} for key in ("issuer", "fields", "values")]}
+    in_vocabulary = {"anyOf": [{"required": [key]} for key in ("issuer", "fields", "values", "topics")]}
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
+    rest = {"if": {"required": ["parts"]}, "then": _topic_rules(), "else": rest}
     return {
         "$schema": _DIALECT,
         "$id": "urn:supportable:pack:1",
@@ -98,7 +99,24 @@ def _deployment() -> Schema:
     properties = {"deployment": {**_WORD, "description": "the name of the deployment"}}
     properties |= {name: child for name, child in tree.items() if name not in LISTINGS}
     properties |= {name: _listing(name) for name in LISTINGS}
+    properties["uses"] = _uses()
     return _object(properties)
+
+
+def _uses() -> Schema:
+    """Return the schema of `uses`. It lists no topics: they are many, and a pack may bring its own."""
+    valued = {"type": "object", "additionalProperties": _SCALAR}
+    about = "what the deployment uses that has no field of its own; `supportable facts --topics` lists the topics"
+    return {"description": about, "anyOf": [_WORD, valued, _list({"anyOf": [_WORD, valued]})]}
+
+
+def _topic_rules() -> Schema:
+    condition, example = {"$ref": "#/$defs/condition"}, {"$ref": "#/$defs/example"}
+    examples = _object({kind: _list(example) for kind in ("holds", "fails", "unknown", "not-applicable")})
+    rule: Schema = {"uses": _TEXTS, "unless_uses": _TEXTS, "applies": condition, "requires": condition, "examples": examples}
+    rule |= dict.fromkeys(("id", "caps", "failed", "fix", "provided"), _WORD)
+    rules = _list(_object(rule, ("uses",), dependentRequired={"requires": ["caps"], "caps": ["failed", "fix"]}))
+    return _object({"parts": _list(_object({"of": _WORD, "example": example, "examples": examples, "rules": rules}, ("of", "rules")))})
 
 
 def _tree(prefix: str) -> Schema:
@@ -184,9 +202,10 @@ def _condition() -> Schema:
         "same": {"enum": [name for name, field in FIELDS.items() if field.listing is not None]},
         "count": _object(dict.fromkeys(LISTINGS, counts), minProperties=1),
         "in_matrix": _WORD,
+        "uses": _TEXTS,
     }
     tests = {name: {"$ref": f"#/$defs/test:{name}"} for name in FIELDS}
-    return {"anyOf": [{"enum": ["always", "never"]}, _object({**forms, **tests}, minProperties=1)]}
+    return {"anyOf": [{"enum": ["always", "never"]}, _object({**forms, **tests}, minProperties=1, patternProperties={r"^uses\.": {}})]}
 
 
 def _head() -> Schema:
@@ -212,6 +231,7 @@ def _vocabulary() -> Schema:
     series = _object({"family": _WORD, "releases": _TEXTS, **named}, ("family", "name", "releases"))
     return _object(
         {
+            "topics": {"type": "object", "additionalProperties": {"type": "object", "required": ["name"]}},
             "issuer": _object(named, ("name",)),
             "fields": {"type": "object", "additionalProperties": _object(field, ("kind", "meaning"))},
             "values": {"type": "object", "additionalProperties": _list({"anyOf": [value, series]})},

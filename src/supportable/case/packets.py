@@ -21,6 +21,7 @@ from supportable.errors import CaseError
 from supportable.files.archive import archive
 from supportable.files.save import check_places, save_files
 from supportable.policy.clauses import PARTIES
+from supportable.policy.topics import for_topics, topics_of
 from supportable.verdict.judge import Verdict
 from supportable.verdict.judge import judge as judge_deployment
 
@@ -30,14 +31,16 @@ RECIPIENTS = tuple(party for party in PARTIES if party != "support-provider")
 def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, cache: Path | None) -> Packet:
     """Return the packet of a case; raise `CaseError` where the redacted case would not come to the same."""
     policy = policy_of(store, case, cache)
-    rules: Rules = [(clause, one.pack.matrices) for one in policy.compiled for clause in one.pack.clauses]
+    rules: Rules = [(clause, one.pack.matrices) for one in for_topics(policy.compiled, case.deployment) for clause in one.pack.clauses]
     others = {one.name: kept_deployment(store, one.digest) for one in case.ledger.environments.values()}
     texts = [text for event in case.log for text in texts_of(event.body)]
     # Machines that later evidence has replaced are still named in what people typed.
     judged = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
     every = (case.deployment, *others.values(), *(kept_deployment(store, digest) for digest in judged if len(judged) > 1))
     redaction = Redaction(() if keep_names else names_of(every, texts, recipient, rules), rules)
-    kept = fields_kept(rules, [name for one in case.ledger.attempts for pair in one.components for name in pair])
+    kept = fields_kept(rules, [name for one in case.ledger.attempts for pair in one.components for name in pair]) | topics_of(
+        case.deployment
+    )
     sides = frozenset(("support-provider", "customer", recipient))
     redacted = _same_verdict(case, redaction, kept, sides, policy)
     acts = frozenset((*ACTS, *(one.clause.act for one in case.duties)))

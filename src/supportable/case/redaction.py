@@ -17,7 +17,7 @@ from supportable.case.events import Event
 from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, redacted, values_of
 from supportable.facts.fact import Fact, Known, Source, Unknown, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.policy.clauses import Clause, fields_read
 
 Rules = Sequence[tuple[Clause, tuple[Matrix, ...]]]
@@ -218,7 +218,9 @@ def fields_kept(rules: Rules, components: Iterable[str]) -> frozenset[str]:
     """Return the fields and listings that a clause reads, and those that are components of trials."""
     read = {name for clause, matrices in rules for name in fields_read(clause, matrices)}
     wanted = set(components)
-    return frozenset(read | {name for name in FIELDS if name in wanted or any(name.startswith(f"{one}.") for one in wanted)})
+    return frozenset(
+        read | {name for name in in_order({*FIELDS, *wanted}) if name in wanted or any(name.startswith(f"{one}.") for one in wanted)}
+    )
 
 
 class Redaction:

@@ -315,6 +315,9 @@ def _facts_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--fields", action="store_true", help="print the catalogue of fields instead; with words, the fields that have them"
     )
+    parser.add_argument(
+        "--topics", action="store_true", help="print the topics that `uses` may name instead; with words, the topics that have them"
+    )
     parser.add_argument("--why", metavar="FIELD", help="tell how the value of this field (or `nodes`) came about, and why it is unknown")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text or json (default: text)")
     vocabulary_argument(parser)
@@ -323,8 +326,17 @@ def _facts_arguments(parser: argparse.ArgumentParser) -> None:
 def _facts(options: argparse.Namespace) -> int:
     from supportable.evidence.why import facts_text, fields_text
 
-    packs_of(options)
+    packs = packs_of(options)
+    if options.topics and (options.fields or options.why is not None):
+        raise UsageError("`--topics` goes with neither `--fields` nor `--why`", None, "ask one thing at a time")
     one_of(options.format, ("text", "json", *(["markdown"] if options.fields else [])), "format")
+    if options.topics:
+        from supportable.policy.cache_files import cache_folder
+        from supportable.policy.load import whole_packs
+        from supportable.report.topics import render_topics
+
+        print_report(render_topics(options.paths, whole_packs(packs, (), cache_folder(os.environ)), options.format, width()))
+        return MET
     if options.why is not None:
         from supportable.evidence.why import why
 

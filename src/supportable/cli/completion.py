@@ -125,6 +125,10 @@ def _arguments(name: str, command: Command, before: Sequence[str], last: str) ->
         yield from ((option, one.help or "") for option, one in options.items() if option.startswith("--"))
     elif name == "explain":
         yield from _clauses()
+    elif name == "facts" and "--topics" in before:
+        from supportable.facts.fields import TOPICS, USES
+
+        yield from ((topic.name.removeprefix(USES), topic.meaning) for topic in TOPICS.values())
     elif name == "completion":
         yield from ((shell, "") for shell in SCRIPTS)
 
@@ -146,4 +150,6 @@ def _values(option: argparse.Action) -> Sequence[str]:
 
 
 def _clauses() -> Iterator[tuple[str, str]]:
-    yield from ((clause.id, clause.says) for pack in packs_today() for clause in pack.clauses)
+    from supportable.policy.topics import with_all_topics
+
+    yield from ((clause.id, clause.says) for pack in packs_today() for clause in with_all_topics(pack).clauses)

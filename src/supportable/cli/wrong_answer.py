@@ -13,6 +13,7 @@ import yaml
 from supportable.answer.make import answer_of
 from supportable.case.redaction import Redaction, fields_kept, names_of, redact_deployment
 from supportable.evidence.plain_values import values_from
+from supportable.policy.topics import topics_of
 from supportable.verdict.judge import Judgement, judge
 
 HEAD = """\
@@ -29,10 +30,11 @@ def wrong_answer(judgement: Judgement) -> str:
     packs = [one for verdict in judgement.verdicts for one in verdict.packs]
     rules = [(clause, one.pack.matrices) for one in packs for clause in one.pack.clauses]
     redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
-    deployment = redact_deployment(judgement.deployment, redaction, fields_kept(rules, ())).deployment
+    deployment = redact_deployment(judgement.deployment, redaction, fields_kept(rules, ()) | topics_of(judgement.deployment)).deployment
     again = judgement._replace(deployment=deployment, verdicts=judge(deployment, packs), waivers=())
     answer = answer_of(again)
     spoke = [f"{one.pack.id} {one.pack.revision}" for one in packs if one.pack.issuer in answer.involved and one.skipped is None]
+    spoke = list(dict.fromkeys(spoke))
     lines = [
         *HEAD.split("\n"),
         f"supportable {version('supportable')}, for {judgement.as_of} by what was published until {judgement.known}",

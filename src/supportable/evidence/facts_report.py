@@ -9,7 +9,7 @@ from typing import Any
 from supportable.evidence.words import collect, shown
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Known, Unknown, Unread
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, topics_in
 from supportable.pages.words import filled, printable
 
 
@@ -19,7 +19,7 @@ def render(
     """Return every fact of a deployment, those of the items of its listings below them."""
     lines = [printable(deployment.name), ""]
     top = [name for name in FIELDS if FIELDS[name].listing is None]
-    lines += _known(deployment.facts, top, "")
+    lines += _known(deployment.facts, [*top, *topics_in(deployment.facts)], "")
     for listing in LISTINGS:
         found = deployment.listing(listing)
         if not found.items and not found.sources:
@@ -32,7 +32,7 @@ def render(
                 "    nothing else is known of it"
             ]
     lines += ["", "Not known, and how to get it"]
-    for name in top:
+    for name in (*top, *topics_in(deployment.facts)):
         if isinstance(deployment.fact(name), Unknown):
             lines += _gap(name, deployment.fact(name), width)
     for listing, kind in LISTINGS.items():
@@ -80,6 +80,7 @@ def _gap(name: str, fact: Fact, width: int) -> Iterator[str]:
 def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
     """Return the same as JSON: `{"facts": [{field, item, state, value, reason, sources}], "listings": ...}`."""
     facts = [_plain(name, None, deployment.fact(name)) for name in FIELDS if FIELDS[name].listing is None]
+    facts += [_plain(name, None, deployment.fact(name)) for name in topics_in(deployment.facts)]
     for listing in LISTINGS:
         names = [name for name in FIELDS if FIELDS[name].listing == listing]
         facts += [_plain(name, item.name, item.fact(name)) for item in deployment.listing(listing).items for name in names]

@@ -8,14 +8,14 @@ from pathlib import Path
 from supportable.errors import UsageError, nearest
 from supportable.evidence.origins import origins
 from supportable.evidence.read import Gathered, gather, read_evidence
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 
 
 def why(name: str, paths: Sequence[Path | str], form: str, width: int) -> str:
     """Return where the value of a field, or the items of a listing, came from; raise `UsageError` for a name that is neither."""
     from supportable.evidence import origins_report as report
 
-    known = [*FIELDS, *LISTINGS]
+    known = [*FIELDS, *LISTINGS, *TOPICS]
     if name not in known:
         near = nearest(name, known)
         hint = f"did you mean `{near}`? All fields: `supportable facts --fields`" if near else "all fields: `supportable facts --fields`"

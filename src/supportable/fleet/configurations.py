@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable
 
 from supportable.facts.conditions import Is, Order, Present, Same, holds
 from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.plan.cost_model import Model
 from supportable.plan.search_space import Atom
 from supportable.policy.clauses import Pack, conditions_read, fields_read
@@ -39,7 +39,7 @@ class FactCodes:
                         self._atoms.setdefault(condition.field, {})[condition] = None
                     elif isinstance(condition, Same):
                         compared.add(condition.field)
-        self.fields = tuple(name for name in FIELDS if name in read)
+        self.fields = tuple(in_order(read))
         listed = {FIELDS[name].listing for name in self.fields}
         self.listings = tuple(name for name in LISTINGS if name in read or name in listed)
         reset = {field for move in model.moves.values() for field in move.resets}

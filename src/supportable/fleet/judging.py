@@ -35,13 +35,14 @@ from supportable.fleet.inventory.workspace import require_libraries
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, open_output
 from supportable.fleet.results import FleetCheck, IssuerSummary
-from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.rows import KEY, doubted_deployment, topics_among
 from supportable.pages.levels import LEVELS, Group
 from supportable.pages.numbers import number
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import Compiled
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
+from supportable.policy.topics import compiled_with_topics
 from supportable.policy.vocabularies import load_vocabularies
 from supportable.verdict.judge import Judgement
 from supportable.verdict.judge import judge as judge_deployment
@@ -110,7 +111,8 @@ def check_fleet(
         groups = (*GROUPS, *(name for name in fleet.schema.names if name.endswith(LABEL)))
         maker, batches = _engine(engine, with_doubts(fleet))
         searching = asked.alone or bool(asked.searches and writer)
-        judges = [IssuerJudge(issuer, packs, groups, maker, searching=searching) for issuer, packs in with_levels(compiled).items()]
+        strict = compiled_with_topics(compiled, topics_among(fleet.schema.names))
+        judges = [IssuerJudge(issuer, packs, groups, maker, searching=searching) for issuer, packs in with_levels(strict).items()]
         passing = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
         refuse_itself(fleet, answers)
         answering = answering_for(asked, compiled, answers is not None)
@@ -137,7 +139,7 @@ def check_fleet(
             where=asked.inventory,
             issuers=issuers,
             report=fleet.report(),
-            says=says_of(issuers, compiled),
+            says=says_of(issuers, strict),
             as_of=asked.as_of,
             known=asked.known,
             answers=found,
@@ -181,6 +183,15 @@ def opened_fleet(asked: Asked) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
     mapping = asked.load_mapping()
     with open_mapped(asked.inventory, mapping) as inventory:
         yield Fleet(inventory, mapping), inventory.workspace.folder
+
+
+def topics_of_fleet(asked: Asked) -> list[str]:
+    """Return the topics that the deployments of an inventory may state."""
+    if asked.mapping != NORMAL:
+        return asked.load_mapping().topics
+    require_libraries()
+    load_vocabularies(asked.packs)
+    return topics_among(NormalFleet(asked.inventory).schema.names)
 
 
 def _engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:

@@ -18,8 +18,10 @@ from supportable.fleet.engines.answers import Answering
 from supportable.fleet.engines.endings import Endings
 from supportable.fleet.inventory.normal_form import NormalFleet, report_of_normal
 from supportable.fleet.results import FleetCheck
+from supportable.fleet.rows import topics_among
 from supportable.policy.compile import Compiled
 from supportable.policy.load import compiled_packs
+from supportable.policy.topics import compiled_with_topics
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession
@@ -67,7 +69,8 @@ def check_fleet(
         if out is not None:
             refuse_existing(session, out)
         groups = (*judging.GROUPS, *(name for name in frame.columns if name.endswith(judging.LABEL)))
-        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in judging.with_levels(compiled).items()]
+        strict = compiled_with_topics(compiled, topics_among(frame.columns))
+        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in judging.with_levels(strict).items()]
         counted = count_frame(session, frame, judges, asked.inventory, asked.alone)
         issuers = tuple(judging.summary_of(judge.issuer, found) for judge, found in zip(judges, counted, strict=True))
         deployments = sum(issuers[0].levels.values()) if issuers else 0
@@ -78,7 +81,7 @@ def check_fleet(
             decided_by = [judge.undecided.search(asked.searches) for judge in judges]
             write_rows(session, rows_frame(session, frame, judges, decided_by, asked.inventory), out)
         on_progress(deployments)
-        says = judging.says_of(issuers, compiled)
+        says = judging.says_of(issuers, strict)
         batches: Iterable[Any] = ()
         if here is not None:
             batches = NormalFleet(str(here))

@@ -35,12 +35,13 @@ from supportable.fleet.results import (
     Side,
     Turn,
 )
-from supportable.fleet.rows import KEY
+from supportable.fleet.rows import KEY, columns_read
 from supportable.fleet.snapshots import join
 from supportable.pages.levels import LEVELS
 from supportable.policy.clauses import Pack, calendar_of, select
 from supportable.policy.load import compiled_packs, narrowed, prepare, whole_packs
 from supportable.policy.pack_revisions import named_pack
+from supportable.policy.topics import with_topics
 
 if TYPE_CHECKING:
     from supportable.fleet.engines import changes
@@ -57,7 +58,7 @@ Named = dict[str, list[Pack]]
 def forecast_fleet(asked: Asked, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
     """Judge an inventory for every day from `asked.as_of` to `until` on which a document, a clause or a row of a table begins or ends."""
     mapping = asked.load_mapping()
-    issuers = _by_issuer(whole_packs(asked.packs, asked.documents, cache))
+    issuers = _by_issuer([with_topics(pack, mapping.topics) for pack in whole_packs(asked.packs, asked.documents, cache)])
     made = {issuer: _forecast_tables(issuer, packs, asked, until) for issuer, packs in issuers.items()}
     endings = Endings(compiled_packs(asked.question(cache)), asked.as_of, asked.known)
     with open_mapped(asked.inventory, mapping) as inventory:
@@ -205,7 +206,8 @@ def diff_fleets(before: Asked, after: Asked, named_before: Sequence[str], named_
 
 def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> FleetDiff:
     """Judge a fleet before and after, and say what moved, because of which clauses, and how much is owed to what."""
-    policies = (before.packs, before.known), (after.packs, after.known)
+    topics = {topic for side in (before, after) for topic in load_mapping(side.mapping).topics}
+    policies = [([with_topics(pack, topics) for pack in side.packs], side.known) for side in (before, after)]
     issuers = sorted(issuers_of_fleets([pack for packs, _ in policies for pack in packs]))
     made = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
     same = (before.inventory, before.mapping) == (after.inventory, after.mapping)
@@ -219,7 +221,7 @@ def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> Flee
     found = tuple(_difference(issuer, made[issuer], pairs.get(issuer)) for issuer in issuers)
     named = {reason.clause for one in found for some in one.because.values() for reason in some}
     told = [Side(where=one.inventory, packs=one.told, as_of=one.as_of, known=one.known) for one in (before, after)]
-    says = _says((before.packs, after.packs), named)
+    says = _says((packs for packs, _ in policies), named)
     return FleetDiff(before=told[0], after=told[1], issuers=found, reports=reports, says=says, changed=changed)
 
 
@@ -264,10 +266,13 @@ def _judged(
 ) -> Iterator[tuple[Any, str, Any]]:
     from supportable.fleet.engines.derived import with_derived
     from supportable.fleet.engines.tables import Judging
+    from supportable.fleet.engines.topics import with_unused_topics
 
     judges, done = {issuer: Judging(tables.tables) for issuer, tables in made.items()}, 0
+    # Of two inventories that are compared, one may have no column for a topic of the other.
+    read_by_clauses = columns_read(tables.joined.pack for tables in made.values())[0]
     for read in with_doubts(fleet):
-        batch = with_derived(read)
+        batch = with_derived(with_unused_topics(read, read_by_clauses))
         for one in watching:
             one.take(read if isinstance(one, Answering) else batch)
         for issuer, judge in judges.items():

@@ -18,7 +18,7 @@ from supportable.facts.deployment import derive
 from supportable.fleet.configurations import FactCodes
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.workspace import require_libraries
-from supportable.fleet.judging import Asked, Progress, by_issuer, opened_fleet, refuse_itself
+from supportable.fleet.judging import Asked, Progress, by_issuer, opened_fleet, refuse_itself, topics_of_fleet
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import open_output
 from supportable.fleet.plan_results import OUTCOMES, STANDINGS, FleetPlanned, WeighedPlans
@@ -52,7 +52,7 @@ def plan_fleet(asked: Asked, wish: Request, output: str | Path | None, on_progre
 def _planned(
     asked: Asked, wish: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
 ) -> FleetPlanned:
-    planning = Planning(wish._replace(reasons=False), asked.question(cache))
+    planning = Planning(wish._replace(reasons=False), asked.question(cache), topics=topics_of_fleet(asked))
     model, issuers = planning.model, by_issuer(planning.asked)
     ground = Requirements(planning.asked, wish.level, wish.issuers, model.rules)
     with opened_fleet(asked) as (fleet, folder):
@@ -62,7 +62,7 @@ def _planned(
 
         refuse_itself(fleet, output)
         judging = Standing({name: issuers[name] for name in ground.issuers}, wish.level, ground.named)
-        known = Configurations(FactCodes([*planning.whole, ground.rules.pack], model, wish.allow))
+        known = Configurations(FactCodes([*planning.whole, ground.rules.pack], model, (*wish.allow, *planning.topics)))
         passing = JudgedRows(folder / "planned")
         counted: Counter[str] = Counter()
         done = 0

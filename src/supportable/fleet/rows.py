@@ -7,6 +7,7 @@ In: a row as plain values. Out: the deployment it stands for, and back. The colu
 - `FIELD|absent`, true where the field is known not to be there (the value is NULL then); it may be missing when nothing is absent;
 - one column a listing (`nodes`): a list of structs with `name`, the fields of the listing by full name, and their `|absent` columns;
 - `LISTING|complete`, true where the list is known to be complete; a NULL list is a list of which nothing is known;
+- one column a topic that the inventory tells of (`uses.vm-snapshots`); here NULL is "not used", unless the topic is in doubt;
 - `|doubts`, which may be missing: the fields, with spaces between them, on which rows disagreed or said what nobody understood.
 
 Names, texts, versions and dates (ISO) are texts, integers 64-bit integers, Booleans Booleans.
@@ -20,7 +21,7 @@ from typing import Any
 
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import DISAGREE, Absent, Fact, Known, Source, Unknown, Value
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, in_order
 from supportable.policy.clauses import Pack, fields_in, fields_read
 
 KEY = "key"
@@ -40,9 +41,14 @@ def complete_column(listing: str) -> str:
 def columns_read(packs: Iterable[Pack]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the fields, and the listings, that the clauses of these packs read, in the order of the catalogue of fields."""
     read = {name for pack in packs for clause in pack.clauses for name in fields_read(clause, pack.matrices)}
-    fields = tuple(name for name in FIELDS if name in read)
+    fields = tuple(in_order(read))
     listings = tuple(name for name in LISTINGS if name in read or any(FIELDS[field].listing == name for field in fields))
     return fields, listings
+
+
+def topics_among(columns: Iterable[str]) -> list[str]:
+    """Return the topics that columns of the normal form are about, sorted."""
+    return sorted({column.partition("|")[0] for column in columns} & TOPICS.keys())
 
 
 def fields_bought(packs: Iterable[Pack]) -> set[str]:
@@ -69,7 +75,7 @@ def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> 
     """Return the deployment of a row for an answer: a field that is in doubt is one on which sources disagree."""
     deployment = deployment_of_row(row, source)
     doubts: dict[str | None, dict[str, Fact]] = {}
-    for name in sorted(FIELDS.keys() & (row.get(DOUBTS) or "").split()):
+    for name in sorted({name for name in (row.get(DOUBTS) or "").split() if name in FIELDS}):
         doubts.setdefault(FIELDS[name].listing, {})[name] = Unknown(f"{DISAGREE}: rows of the inventory differ, or were not understood")
     listings = {
         name: listing._replace(items=tuple(one._replace(facts={**doubts.get(name, {}), **one.facts}) for one in listing.items))
@@ -87,7 +93,7 @@ def _item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> 
 def _among(columns: tuple[str, ...], *, of_item: bool) -> list[tuple[str, str]]:
     """Return the fields that these columns are about, in the order of the catalogue, each with the column of its absence."""
     there = {name.partition("|")[0] for name in columns}
-    return [(name, absent_column(name)) for name, field in FIELDS.items() if name in there and (field.listing is not None) == of_item]
+    return [(name, absent_column(name)) for name in in_order(there) if name in FIELDS and (FIELDS[name].listing is not None) == of_item]
 
 
 def _facts(row: Mapping[str, Any], sources: tuple[Source, ...], *, of_item: bool) -> dict[str, Fact]:

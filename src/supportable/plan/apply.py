@@ -18,12 +18,14 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import follows
 from supportable.facts.fact import Fact, Unknown
+from supportable.facts.fields import TOPICS
 from supportable.files.save import save_text
 from supportable.plan.advice import Advice
 from supportable.plan.latitude import OF_A_RELEASE
 from supportable.plan.rewrite import rewriting
-from supportable.plan.rewrite.rewriting import Change
+from supportable.plan.rewrite.rewriting import Act, Change
 from supportable.plan.rewrite.spelling import spelled_out
+from supportable.plan.rewrite.topics import with_topic
 from supportable.plan.steps import Way
 from supportable.plan.supposing import STAND_INS
 from supportable.verdict.deciding import FactRef
@@ -49,7 +51,11 @@ def rewrite(path: Path, changes: Sequence[Change], gone: Collection[FactRef] = (
     text = _text(path)
     _check(path.name, text)
     over = [slot for slot in gone if slot[0] in OF_A_RELEASE]
-    new = rewriting.rewritten(spelled_out(text, path.name, changes, over), path.name, changes)
+    of_fields = [change for change in changes if change.field not in TOPICS]
+    new = rewriting.rewritten(spelled_out(text, path.name, of_fields, over), path.name, of_fields)
+    for topic, _, value in changes:
+        if topic in TOPICS and not isinstance(value, Act):
+            new = with_topic(new, path.name, topic, value)
     _check(path.name, new)
     return Rewriting(path, text, new)
 

@@ -31,6 +31,7 @@ work:
   other-hypervisor: {says: the machine moves to the hypervisor of another maker, effort: 24, downtime: 4, risk: 6, licence: 8, takes_node_out: true}
   hardware: {says: other hardware, effort: 16, downtime: 3, risk: 3, licence: 20, takes_node_out: true}
   directory: {says: the directory is brought to another release, effort: 12, downtime: 1, risk: 4, licence: 2, further: {effort: 2}}
+  change-of-use: {says: "a topic is given up, or its number is changed", effort: 8, downtime: 1, risk: 2}
   allowed: {says: a change that the user allows, effort: 4, risk: 1}
 
 fields:

@@ -5,7 +5,7 @@ In: paths, a level, and what the user keeps, allows and pays. Out: a `Planned`, 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from importlib import import_module
 from itertools import takewhile
 from pathlib import Path
@@ -32,10 +32,12 @@ from supportable.plan.search_space import SearchSpace
 from supportable.plan.steps import plan_of
 from supportable.plan.supposing import footing_of
 from supportable.plan.target import wanted
+from supportable.plan.topics import with_topic_moves
 from supportable.policy.clauses import Level
 from supportable.policy.compile import Compiled
 from supportable.policy.load import compiled_packs, prepare, whole_packs
 from supportable.policy.question import Question
+from supportable.policy.topics import compiled_with_topics, topics_of, with_topics, with_unused
 from supportable.verdict.judge import Judgement, judge
 from supportable.verdict.waivers import WaiverStatus, status_of, waive
 
@@ -71,7 +73,7 @@ class Request(NamedTuple):
 def plan(paths: Sequence[Path | str] | Reading, wish: Request, question: Question, say: Callable[[str], None] | None = None) -> Planned:
     """Plan for evidence, which is read unless it was; `say` is told what goes on, for whoever waits."""
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
-    planning = Planning(wish, question, waivers=reading.waivers, name=reading.deployment.name)
+    planning = Planning(wish, question, waivers=reading.waivers, name=reading.deployment.name, topics=topics_of(reading.deployment))
     return planning.plan(reading.deployment, say=say or _quietly)._replace(read=reading.read, unread=reading.unread)
 
 
@@ -82,13 +84,18 @@ def _quietly(_: str) -> None:
 class Planning:
     """Plans for one deployment after another by the same request; what depends on the packs alone is worked out once."""
 
-    def __init__(self, wish: Request, question: Question, *, waivers: Sequence[Waiver] = (), name: str = "") -> None:
-        """`waivers` are those of the deployment of that `name`."""
+    def __init__(
+        self, wish: Request, question: Question, *, waivers: Sequence[Waiver] = (), name: str = "", topics: Collection[str] = ()
+    ) -> None:
+        """`waivers` are those of the deployment of that `name`; `topics` are all that any of the deployments states."""
+        self.topics = topics
         self.wish, self.question, self._waivers, self._name = wish, question, waivers, name
-        self.model = load_model(wish.cost, min(question.as_of, question.known))
+        model = load_model(wish.cost, min(question.as_of, question.known))
         self.until = wish.until or years_after(question.as_of, YEARS)
         self._on: dict[str, tuple[list[Compiled], tuple[WaiverStatus, ...]]] = {}
-        self.whole = whole_packs(question.packs, question.documents, question.cache)
+        self._written = whole_packs(question.packs, question.documents, question.cache)
+        self.whole = tuple(with_topics(pack, topics) for pack in self._written)
+        self.model = with_topic_moves(model, topics, self.whole)
         every = self._packs_on(question.as_of)[0]
         _check_issuers(wish.issuers, {one.pack.issuer for one in every})
         self.asked = [one for one in every if not wish.issuers or one.pack.issuer in wish.issuers]
@@ -99,14 +106,15 @@ class Planning:
         if day not in self._on:
             then = self.question if day == self.question.as_of else self.question._replace(as_of=day, now="")
             # Without a cache, each day would read all packs again.
-            found = compiled_packs(then) if then.cache else prepare(self.whole, then.documents, day, then.known)
+            found = compiled_packs(then) if then.cache else prepare(self._written, then.documents, day, then.known)
+            found = compiled_with_topics(found, self.topics)
             self._on[day] = found, status_of(self._waivers, [one.pack for one in found], self._name, then)
         return self._on[day]
 
     def plan(self, known: Deployment, *, say: Callable[[str], None] = _quietly, among_many: bool = False) -> Planned:
         """Return the plan for one deployment; `among_many`, an issuer that was named need not have a say about each."""
         wish, question, model = self.wish, self.question, self.model
-        deployment = with_lasting_contracts(known, question.as_of)
+        deployment = with_lasting_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._packs_on(question.as_of)[1]
         judgement = Judgement(deployment, judge(deployment, self.asked, waivers), question.as_of, question.known, waivers=waivers)
         footing = footing_of(judgement, model, wish.want, wish.certain)

@@ -17,7 +17,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Is, walk
 from supportable.facts.dates import day_after
 from supportable.facts.fact import ABSENT
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, USES
 from supportable.pages.words import printable
 from supportable.plan.advice import Advice, Done, Phase
 from supportable.plan.estimates import takes
@@ -201,6 +201,8 @@ def _beside(along: Iterable[Step]) -> str:
 def _how(done: Done, fixes: Mapping[str, str]) -> str:
     """Return the commands of the clause that asks for a step, where it has some, and how its vendor wants it done."""
     step, procedure = done.step, done.procedure
+    if step.field.startswith(USES):
+        return " ".join(dict.fromkeys(_topic_fixes(step, fixes)))
     about = (one for one in step.needed if step.field in fields_required(one.clause, one.pack))
     found = (fixes.get(one.clause.id, one.clause.fix) for one in about)
     # What mends the old node says nothing of one that replaces it.
@@ -210,6 +212,13 @@ def _how(done: Done, fixes: Mapping[str, str]) -> str:
         # The way out that a clause names may be smaller than any that can be planned.
         fix = next((f"Or, if you can: {printable(fixes[one.clause.id])}" for one in step.needed if one.clause.id in fixes), "")
     return " ".join(filter(None, (fix, procedure.how if procedure is not None else "", *(one.how for one in done.settings))))
+
+
+def _topic_fixes(step: Step, fixes: Mapping[str, str]) -> Iterator[str]:
+    """Yield the fixes of the rules that ask for a step on a topic; one that meets a rule's condition is another way."""
+    for needed in (needed for needed in step.needed if needed.clause.id in fixes):
+        required = fields_required(needed.clause, needed.pack)
+        yield ("Or, if you can: " if required and step.field not in required else "") + printable(fixes[needed.clause.id])
 
 
 def _after(answer: Answer, advice: Advice) -> str:

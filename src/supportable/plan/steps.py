@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.plan.changing import Current
 from supportable.plan.cost_model import Price, family, reaches
 from supportable.plan.search import NODES_MAX, Choice, Found, Planner, core_of, others
@@ -223,7 +223,7 @@ _ORDER = ("look", "change", "choose")
 def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     """Return the steps of a choice: looks first, then changes with what they set anew, in the order of the catalogue of fields."""
     alike: dict[tuple[int, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
-    order = {field: number for number, field in enumerate((*LISTINGS, *FIELDS))}
+    order = {field: number for number, field in enumerate((*LISTINGS, *in_order({field for field, _ in choice})))}
     # What is ordinary comes with the work, or is so already.
     for slot in sorted((one for one in choice if one not in planner.space.latitude.usual), key=lambda one: order[one[0]]):
         kind = _kind(planner, choice, slot)

@@ -6,11 +6,12 @@ In: a pack folder. Out: bytes that are the same on every machine for the same fi
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from pathlib import Path
 
-from supportable.errors import StoreError
+from supportable.errors import PackError, StoreError
 from supportable.policy.clauses import Pack
-from supportable.policy.pack_files import read_files
+from supportable.policy.pack_files import SHIPPED, is_vocabulary, read_files
 from supportable.policy.packs import parse_files
 
 _FORM = "supportable/pack/1"
@@ -31,4 +32,8 @@ def load_copy(data: bytes) -> Pack:
         known = None
     if known is None:
         raise StoreError("the policy that this case was opened under is kept in a form that this version does not know")
+    if (SHIPPED / name).is_dir():
+        # The catalogue only grows, so the vocabulary that ships is enough, unless the copy is of a newer or an edited pack.
+        with suppress(PackError):
+            return parse_files([file for file in known if not is_vocabulary(file[0])], name, examples=False)
     return parse_files(known, name, examples=False)

@@ -17,7 +17,7 @@ PLACES = ("nodes", "end", "issuer")
 
 _PLACE = re.compile(r"\{([^{}]+)\}")
 _OPTIONAL = re.compile(r"\[([^\[\]]*\{[^\[\]]*)\]")
-_NAME = re.compile(r"[a-z_]+(?:\.[a-z0-9_]+)*")
+_NAME = re.compile(r"[a-z_]+(?:\.[a-z0-9_]+)*|uses\.[a-z0-9-]+")
 
 
 def places_of(text: str) -> list[str]:

@@ -11,6 +11,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Every, Is,
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absent, Known, _Absent
 from supportable.facts.fields import FIELDS, USES
+from supportable.facts.truth import FALSE
 from supportable.policy.clauses import Clause, Pack, TopicRule
 from supportable.policy.compile import Compiled, compile_pack
 
@@ -123,6 +124,13 @@ def _clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str] | N
             part_of=parent.id,
             provided=rule.provided,
         )
+
+
+def ruling_of(clause: Clause) -> str:
+    """Return in a few words what a clause about a topic makes of it."""
+    if clause.requires == Always(FALSE):
+        return "not allowed"
+    return "allowed on a condition" if clause.requires is not None or clause.provided else "allowed"
 
 
 def closed(condition: Condition, stated: Collection[str] | None) -> Condition:

@@ -287,7 +287,7 @@ def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding
         not_claimed=tuple(
             Said(finding.clause.id, printable(finding.clause.says))
             for finding in verdict.opened_findings
-            if finding.clause.kind == "statement" and finding.outcome == "true"
+            if finding.clause.kind == "statement" and finding.outcome == "true" and not finding.clause.part_of
         ),
         rows=tuple(_row(finding) for finding in verdict.findings) if every_clause else (),
         documents=_documents(verdict) if every_clause else (),

@@ -18,6 +18,7 @@ from supportable.facts.conditions import Is, Matrix, Order, Row, holds
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.policy.clauses import Pack, matrices_read
+from supportable.policy.topics import with_all_topics
 
 _WHAT_RUNS = ("workload.", "nodes.os.")
 FILLERS = frozenset(
@@ -33,6 +34,11 @@ class Policies(NamedTuple):
     tables: list[dict[str, Any]]
     pack_of: dict[str, str]
 
+    def clause(self, name: str) -> dict[str, Any]:
+        """Return a clause that `pack_of` has, which may be one about a topic."""
+        pack = self.packs[self.pack_of[name]]
+        return next(clause for clause in (*pack["clauses"], *pack["topic_clauses"]) if clause["id"] == name)
+
 
 def policies_of(packs: Sequence[Pack]) -> Policies:
     """Return packs ready to be shown and searched."""
@@ -41,7 +47,7 @@ def policies_of(packs: Sequence[Pack]) -> Policies:
     # Which product on which system is asked most; of one kind the newest document first.
     tables.sort(key=lambda one: one["published"] or "", reverse=True)
     tables.sort(key=lambda one: sum(not column.startswith(_WHAT_RUNS) for column in one["columns"]))
-    return Policies(plain, tables, {clause.id: pack.id for pack in packs for clause in pack.clauses})
+    return Policies(plain, tables, {clause.id: pack.id for pack in packs for clause in with_all_topics(pack).clauses})
 
 
 def _table(pack: Pack, matrix: Matrix, table: dict[str, Any]) -> dict[str, Any]:

@@ -50,6 +50,8 @@ class OverTime(NamedTuple):
 def periods_of(found: Timeline, whole: Sequence[Pack]) -> tuple[Period, ...]:
     """Return the answers from the first day that is asked about to the last; none where no document ever speaks."""
     asked, speaking = found.asked, {one.issuer for one in found.courses if one.speaks}
+    # An issuer that only allows a topic gives no level, but its word counts in the answer.
+    speaking |= {pack.issuer for pack in whole if any(clause.part_of for clause in pack.clauses)}
     packs = [one for one in whole if one.issuer in speaking]
     calendars = [calendar_of(_with_rows_about(one, found.deployment)) for one in packs]
     days = {asked.as_of, *_days(found, calendars)} - {NO_DAY}

@@ -12,6 +12,7 @@ from pathlib import Path
 from supportable.evidence.read import Reading, read_evidence
 from supportable.policy.load import whole_packs
 from supportable.policy.question import Question
+from supportable.policy.topics import topics_of, with_topics
 from supportable.timeline.answers import OverTime, periods_of
 from supportable.verdict.spans import DaysAsked, timeline
 
@@ -25,6 +26,8 @@ def timeline_of(
     whole = whole_packs(question.packs, question.documents, question.cache)
     asked = DaysAsked(as_of=question.as_of, known=question.known, since=since, until=until)
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
+    stated = topics_of(reading.deployment)
+    whole = tuple(with_topics(pack, stated) for pack in whole)
     strict = timeline(reading.deployment, whole, asked, reading.waivers)._replace(read=reading.read, unread=reading.unread)
     return OverTime(strict, () if question.documents else periods_of(strict, whole))
 

@@ -18,7 +18,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.answered import DIFFERENT_MAX, KEYS_MAX, STATUSES, Answered, FleetAnswers
 from supportable.fleet.answers_counted import Alike, counted
 from supportable.fleet.engines.marks import Marking
-from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.rows import KEY, doubted_deployment, topics_among
 from supportable.pages.numbers import number
 from supportable.policy.compile import Compiled, listings_of
 from supportable.policy.relevance import heads_of
@@ -49,7 +49,7 @@ class Answering:
     def __init__(self, packs: Sequence[Compiled], as_of: str, *, keys_max: int = LISTED_MAX, different_max: int = DIFFERENT_MAX) -> None:
         """Every key is kept while they are at most `keys_max`; nothing is answered where more than `different_max` rows differ."""
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
-        self._marking = Marking([one.pack for one in packs])
+        self._marking: Marking | None = None
         self._heads = heads_of([one.pack for one in packs])
         self._closed = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
         self._memory = Memory()
@@ -71,6 +71,7 @@ class Answering:
 
         if self.too_many:
             return
+        self._marking = self._marking or Marking([one.pack for one in self._packs], topics_among(batch.schema.names))
         marks, firsts, codes = numpy.unique(self._marking.marks(batch), return_index=True, return_inverse=True)
         kinds = numpy.asarray([self._kinds.setdefault(mark, len(self._kinds)) for mark in marks.tolist()], numpy.int64)
         if len(self._kinds) > self._different_max:

@@ -13,9 +13,9 @@ from typing import Any, NamedTuple
 
 from supportable.errors import EngineError, Place, reason_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.fleet.engines import not_installed
-from supportable.fleet.rows import DOUBTS, KEY, absent_column, columns_read, complete_column, row_of
+from supportable.fleet.rows import DOUBTS, KEY, absent_column, columns_read, complete_column, row_of, topics_among
 from supportable.fleet.sql import Columns, outcomes_of
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import Outcomes
@@ -40,15 +40,15 @@ RESULTS = pa.schema(
 """What every engine gives back, one row a deployment: see `fleet/sql.py: pack_query`."""
 
 
-def schema_of(packs: Iterable[Pack] | None = None) -> pa.Schema:
-    """Return the schema of the normal form: the columns that the packs read, or all there are."""
+def schema_of(packs: Iterable[Pack] | None = None, topics: Iterable[str] = ()) -> pa.Schema:
+    """Return the schema of the normal form: the columns that the packs read, or those of all fields; and those of `topics`."""
     read = set(FIELDS), set(LISTINGS)
     if packs is not None:
         fields, listings = columns_read(packs)
         read = set(fields), set(listings)
     columns = [pa.field(KEY, pa.string(), nullable=False)]
-    for name in FIELDS:
-        if name in read[0] and FIELDS[name].listing is None:
+    for name in in_order(read[0].union(topics)):
+        if FIELDS[name].listing is None:
             columns += _pair(name)
     for listing in LISTINGS:
         if listing in read[1]:
@@ -74,7 +74,7 @@ def columns_of(schema: pa.Schema, place: str) -> Columns:
     if DOUBTS in schema.names:
         _check(DOUBTS, pa.string(), schema.field(DOUBTS).type, place)
     whole, items = {KEY}, {}
-    for wanted in schema_of():
+    for wanted in schema_of(topics=topics_among(schema.names)):
         if wanted.name not in schema.names:
             continue
         found = schema.field(wanted.name).type

@@ -19,6 +19,7 @@ from supportable.facts.derived import CLASHES, RULES, Test
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.engines.codes import flags_of
+from supportable.fleet.engines.topics import with_unused_topics
 from supportable.fleet.rows import absent_column
 
 Flags = NDArray[np.bool_]
@@ -109,7 +110,8 @@ def _flags(array: Any) -> Flags:
 
 
 def with_derived(batch: Any) -> Any:
-    """Return the batch with what follows from its facts by definition."""
+    """Return the batch with what follows from its facts by definition, and with unstated topics as not used."""
+    batch = with_unused_topics(batch)
     whole = _Facts({name: batch.column(name) for name in batch.schema.names}, batch.num_rows)
     listed = whole.columns.get(_LISTING)
     items, offsets = None, np.zeros(batch.num_rows + 1, np.int64)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from supportable.answer.ordinary import ORDINARY
@@ -19,12 +19,14 @@ from supportable.facts.conditions import Same, walk
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.rows import DOUBTS, absent_column, complete_column, fields_bought
 from supportable.policy.clauses import Pack, fields_in
+from supportable.policy.topics import with_topics
 
 
 class Marking:
     """Knows which facts an answer by these packs can rest on, or name."""
 
-    def __init__(self, packs: Sequence[Pack]) -> None:
+    def __init__(self, packs: Sequence[Pack], topics: Collection[str] = ()) -> None:
+        packs = [with_topics(pack, topics) for pack in packs]
         exact = {name for name, field in FIELDS.items() if field.kind in ("name", "boolean")}
         exact |= {name for entry in ORDINARY for name in entry.when} | fields_bought(packs)
         counted = {name for entry in ORDINARY for name in entry.values} | {one.field for one in DIFFERS}
@@ -42,7 +44,7 @@ class Marking:
                 compared |= own | set(asked)
         self._compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
         counted |= exact | compared
-        self._columns = {column for name in counted & FIELDS.keys() for column in (name, absent_column(name))}
+        self._columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
         self._columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:

@@ -23,7 +23,7 @@ from supportable.fleet.engines.derived import RESTS_ON, derived_schema, with_der
 from supportable.fleet.engines.issuers import ROWS, Counted, IssuerJudge
 from supportable.fleet.engines.patterns import PATTERNS_AT_MOST, Slots
 from supportable.fleet.engines.spark_session import explain_errors
-from supportable.fleet.rows import DOUBTS, KEY
+from supportable.fleet.rows import DOUBTS, KEY, topics_among
 from supportable.fleet.sql_dialects import SPARK
 
 try:
@@ -59,7 +59,7 @@ def batches_of(frame: DataFrame, place: str) -> Iterator[Any]:
     import pyarrow
 
     with explain_errors(place):
-        normal = {DOUBTS, *schema_of().names}
+        normal = {DOUBTS, *schema_of(topics=topics_among(frame.columns)).names}
         names = [name for name in frame.columns if name in normal or name.endswith("|label")]
         for row in _numbered(frame, names).mapInArrow(_packed, "batch binary").toLocalIterator():
             yield from (batch.rename_columns(names) for batch in pyarrow.ipc.open_stream(row[0]))
@@ -127,7 +127,7 @@ def _mapped(
         found = to_arrow_schema(frame.schema)
         columns_of(found, place)
         read = {KEY, *schema_of([one.joined.pack for one in judges]).names, *RESTS_ON, *(name for one in judges for name in one.groups)}
-        names = [name for name in found.names if name in read]
+        names = [name for name in found.names if name in read or (name == DOUBTS and topics_among(read))]
         for name, value in _SETTINGS.items():
             session.conf.set(name, value)
         sent = pickle.dumps([(one.issuer, one.groups, one.made) for one in judges])

@@ -59,7 +59,7 @@ class MappedRows:
         read = mapping.columns_read()
         known = {column_called(name, columns) for name in read}
         self.tally = Tally((name for name in columns if name not in known), inventory.ignored)
-        self.codes = {field: FieldCoder(field) for field in FIELDS if not kept_as_text(field)}
+        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not kept_as_text(field)}
         self._translators = {id(column): Translator(column, self.codes, self.tally) for column in _all_columns(mapping)}
         self._complete = {one.listing: one for one in mapping.complete}
         self.despite_lost_rows = any(one.despite_lost_rows for one in mapping.complete)

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.errors import Place
 from supportable.evidence.readers.windows_releases import BUILDS
 from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS, Field, fold
+from supportable.facts.fields import FIELDS, LISTINGS, Field, fold, topics_in
 
 Meaning = Mapping[str, Value | _Absent]
 """Field by full name -> its value, or `ABSENT` where it is known not to be there."""
@@ -208,6 +208,11 @@ class InventoryMapping(NamedTuple):
         return in_order(given | {field for field in self.everywhere if listing_of(field) == listing})
 
     @property
+    def topics(self) -> list[str]:
+        """The topics that the mapping may give."""
+        return topics_in(self.fields_of(None))
+
+    @property
     def listings(self) -> tuple[str, ...]:
         """The listings that the mapping may give."""
         named = {each.listing for each in self.lists} | {complete.listing for complete in self.complete}
@@ -321,4 +326,8 @@ def _day(written: str, order: str | None) -> str:
 
 def in_order(fields: set[str]) -> tuple[str, ...]:
     """Return fields in the order of the catalogue; names of items come first."""
-    return (*sorted(field for field in fields if is_name_of_item(field)), *(field for field in FIELDS if field in fields))
+    return (
+        *sorted(field for field in fields if is_name_of_item(field)),
+        *(field for field in FIELDS if field in fields),
+        *topics_in(fields),
+    )

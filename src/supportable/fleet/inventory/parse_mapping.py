@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS, Field, fold
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES, Field, fold
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.fleet.inventory.mapping import (
@@ -421,7 +421,9 @@ def _key(tree: Table, problems: Problems) -> tuple[str, ...]:
 
 def _field(key: Scalar, problems: Problems) -> Field | None:
     field = FIELDS.get(key.text)
-    if field is None:
+    if field is None and key.text.startswith(USES):
+        problems.say(f"unknown topic `{key.text}`", key.place, near(key.text, TOPICS, "All topics: `supportable facts --topics`"))
+    elif field is None:
         problems.say(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_ITEM_NAMES], _FIELDS_HINT))
     return field
 

@@ -32,8 +32,7 @@ def get_clause(call: Call) -> Response:
     policies, name = call.console.policies, call.part("clause")
     if name not in policies.pack_of:
         raise not_found("clause")
-    pack = policies.packs[policies.pack_of[name]]
-    return reply({**next(one for one in pack["clauses"] if one["id"] == name), "pack": pack["id"]})
+    return reply({**policies.clause(name), "pack": policies.pack_of[name]})
 
 
 def search_rules(call: Call) -> Response:

@@ -34,7 +34,7 @@ def _sources(policies: Policies, advice: Advice) -> Iterator[dict[str, Any]]:
     for name in (*names, *(name for one in answer.contradictions for name in (one.prevailing, one.yielding))):
         if name in policies.pack_of:
             pack = policies.packs[policies.pack_of[name]]
-            cited = next(one["document"] for one in pack["clauses"] if one["id"] == name)
+            cited = policies.clause(name)["document"]
             if cited not in seen:
                 seen.add(cited)
                 yield {**next(one for one in pack["documents"] if one["id"] == cited), "rule": f"{address('policies', pack['id'])}#{name}"}

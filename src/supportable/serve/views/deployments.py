@@ -11,7 +11,7 @@ from starlette.responses import Response
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ASKED, Absent, Fact, Known
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import in_order
 from supportable.serve import cases, deployments, endings, learning
 from supportable.serve.asking import ANSWERS, SAID
 from supportable.serve.deployments import ADDING, NAME, ORDER, UNTIL
@@ -67,7 +67,7 @@ def _evidence(call: Call) -> Response:
 
 
 def _facts(facts: Mapping[str, Fact]) -> Iterator[tuple[str, str, list[str]]]:
-    for name, fact in ((name, facts[name]) for name in FIELDS if name in facts):
+    for name, fact in ((name, facts[name]) for name in in_order(facts)):
         value = (
             name_of(name, fact.value) if isinstance(fact, Known) else "none" if isinstance(fact, Absent) else f"not known: {fact.reason}"
         )

@@ -12,14 +12,16 @@ from typing import Any, ClassVar, NamedTuple
 
 import yaml
 
+from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.keys import label
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, TOPICS, USES
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar
 from supportable.pages.html import sentence
 from supportable.serve.fleets import Fleet
 from supportable.serve.web.inputs import Input
 
+TOPICS_OFFERED = 20
 COLUMNS_SHOWN, NAMES_SHOWN = 150, 200
 _AS_WRITTEN = "(as in the text)"
 _TABLES = {
@@ -151,8 +153,20 @@ def _columns(mapping: Mapping[str, Any], columns: Mapping[str, list[str]]) -> It
         if isinstance(now, dict):
             now = {"names": now["names"]} if "names" in now else now.get("field", now)
         about = " · ".join(columns[name]) or "empty" if name in columns else "The export has no such column."
-        field, puts = _chosen(str(name), now, options=options, about=about)
+        topics = {topic: (f"uses: {label(topic)}", topic) for topic in _topics_for(str(name), now)}
+        field, puts = _chosen(str(name), now, options=options | topics, about=about)
         yield Setting(input=field, part="used" if name in used else "unused", keys=("columns", name), puts=puts)
+
+
+def _topics_for(column: str, now: object) -> list[str]:
+    """Return the topics that are offered for a column: all of them, beside each column, would be most of the page."""
+    words = joined(column)
+    near = [
+        name
+        for name, topic in TOPICS.items()
+        if len(words) > 2 and any(words in joined(text) for text in (name[len(USES) :], topic.meaning))
+    ]
+    return [*([now] if isinstance(now, str) and now in TOPICS else []), *sorted(near, key=len)[:TOPICS_OFFERED]]
 
 
 def _fit(mapping: dict[str, Any], fleet: Fleet) -> None:

@@ -1,0 +1,42 @@
+"""Writes changes of topics into the `uses` of a deployment file: a topic that is given up leaves the list, a value is replaced."""
+
+from __future__ import annotations
+
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.fields import topic_called
+from supportable.plan.rewrite.deployment import List, Written, opened
+from supportable.plan.rewrite.edits import emptied, replaced, taken_out
+from supportable.plan.rewrite.offsets import Edit, Spot, edited
+from supportable.plan.rewrite.values import literal
+from supportable.policy.topics import unused
+
+
+def with_topic(text: str, file: str, topic: str, value: Value | _Absent) -> str:
+    """Return the text of a deployment file in which a topic has this value; one that the file does not state is not added."""
+    while (changed := edited(text, _next_edits(opened(text, file), topic, value))) != text:
+        text = changed
+    return text
+
+
+def _next_edits(written: Written, topic: str, value: Value | _Absent) -> list[Edit]:
+    """Return the edits for the first place that still says something else of the topic."""
+    for key, uses in written.root.pairs:
+        if key.text == topic:
+            return _replaced(written, uses, value)
+        if key.text != "uses":
+            continue
+        if uses.kind == "scalar":
+            return [Edit(uses.start, uses.end, "[]")] if topic_called(uses.text) == topic and value is unused(topic) else []
+        for number, item in enumerate(uses.below if uses.kind == "items" else (uses,)):
+            said = [(item, item)] if item.kind == "scalar" else item.pairs
+            spot = next((spot for name, spot in said if topic_called(name.text) == topic), None)
+            if spot is not None and uses.kind == "items" and len(said) == 1 and value is unused(topic):
+                items = List(key=key, value=uses, table=written.root, complete=True, entries=())
+                return [*taken_out(written, items, number), *(emptied(written, items) if len(uses.below) == 1 else ())]
+            if spot is not None and spot is not item and (edits := _replaced(written, spot, value)):
+                return edits
+    return []
+
+
+def _replaced(written: Written, spot: Spot, value: Value | _Absent) -> list[Edit]:
+    return [] if spot.text == literal(value).strip('"') else replaced(written, spot, value)

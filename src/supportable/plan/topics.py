@@ -1,0 +1,31 @@
+"""The moves by which a plan gives up a topic, or changes its number."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+from supportable.facts.conditions import Is, Order
+from supportable.facts.fields import FIELDS
+from supportable.plan.cost_model import Model, Move
+from supportable.policy.clauses import Pack, conditions_read
+from supportable.policy.topics import unused
+
+WORK = "change-of-use"
+
+
+def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack]) -> Model:
+    """Return the model with a move for each topic of which it says nothing; the packs hold the clauses about these topics."""
+    if not topics:
+        return model
+    conditions = (part for pack in packs for clause in pack.clauses if clause.part_of for part in conditions_read(clause, pack.matrices))
+    compared = {condition.field for condition in conditions if isinstance(condition, Is | Order)}
+    moves = {topic: _move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.given}
+    return model._replace(moves={**moves, **model.moves})
+
+
+def _move(topic: str, *, compared: bool) -> Move:
+    kind, name = FIELDS[topic].kind, FIELDS[topic].meaning
+    if kind == "integer" and compared:
+        return Move(topic, WORK, does=f"Change the {name} to {{value}}")
+    does = f"Stop using {name}" if kind == "boolean" else f'Do what the rule on "{name}" asks for'
+    return Move(topic, WORK, to=(unused(topic),), does=does)

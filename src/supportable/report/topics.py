@@ -1,0 +1,45 @@
+"""The catalogue of topics as text or JSON: id, name, kind, and the vendors that have rules about each."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from supportable.errors import UsageError
+from supportable.evidence.names import issuer_name
+from supportable.evidence.names.atoms import joined
+from supportable.facts.fields import TOPICS, USES
+from supportable.pages.words import filled
+from supportable.policy.clauses import Pack
+
+
+def topic_values(words: Sequence[str], packs: Iterable[Pack]) -> list[dict[str, Any]]:
+    """Return the topics that have all these words in their id or name, as plain values; raise `UsageError` where none has."""
+    issuers: dict[str, set[str]] = {}
+    for pack in packs:
+        for topic in (topic for rule in pack.topic_rules for topic in rule.uses):
+            issuers.setdefault(topic, set()).add(pack.issuer)
+    wanted = [joined(word) for word in words]
+    topics = [
+        {"id": own, "name": topic.meaning, "kind": topic.kind, "like": topic.like or None, "issuers": sorted(issuers.get(name, ()))}
+        for name, topic in sorted(TOPICS.items())
+        for own in [name.removeprefix(USES)]
+        if all(word in joined(own) or word in joined(topic.meaning) for word in wanted)
+    ]
+    if words and not topics:
+        raise UsageError(f"no topic has `{' '.join(words)}` in its id or name", None, "`supportable facts --topics` lists all")
+    return topics
+
+
+def render_topics(words: Sequence[str], packs: Iterable[Pack], form: str, width: int) -> str:
+    """Return the topics that have these words as `text` or `json`."""
+    topics = topic_values(words, packs)
+    if form == "json":
+        return json.dumps({"schema": "supportable/topics/1", "topics": topics}, indent=2, ensure_ascii=False) + "\n"
+    lines = []
+    for topic in topics:
+        kind = f"a value of {topic['like']}" if topic["like"] else topic["kind"]
+        vendors = f"rules by {', '.join(map(issuer_name, topic['issuers']))}" if topic["issuers"] else "no rule"
+        lines += [topic["id"], *filled(f"{topic['name']} ({kind}); {vendors}", width, 4, 4)]
+    return "\n".join(lines or ["No pack defines a topic."]) + "\n"
