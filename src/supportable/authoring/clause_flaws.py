@@ -122,7 +122,7 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 hint="drop the tier, or encode what leads to it",
             )
             continue
-        worse = [one for one in requirements if pack.tier_rank(one.caps or "") > rank]
+        worse = [one for one in requirements if pack.tier_rank(one.caps or "") > rank and not one.part_of]
         if all(_masked(one, worse, pack, finder) for one in leading):
             message = f"pack `{pack.id}`: whenever a clause leads to the tier `{tier.id}`, another leads to a worse one"
             yield Flaw(

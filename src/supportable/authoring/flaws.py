@@ -26,6 +26,8 @@ KINDS = {
     "documents disagree": "two requirements ask the same of one deployment and leave different tiers",
     "dead end": "a supported deployment with these facts has nowhere to go when its support ends",
     "no words for a failure": "a requirement lacks `failed` or `fix`: people read the rule where they should read what is the matter",
+    "topic rule without examples": "a rule about a topic, or its group, lacks the examples that test it",
+    "topic without a rule": "a vocabulary defines a topic that no rule of any pack reads",
     "release not covered": "a document speaks of some releases of a product, and not of one that is in support",
     "release in no table": "the tables on a subject name some releases of a product, and not one that is in support",
     "newer revision known": "another pack cites a newer revision of a document",

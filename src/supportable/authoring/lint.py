@@ -18,12 +18,14 @@ from supportable.authoring.left_behind import left_behind
 from supportable.authoring.packs import named_folders, run_examples
 from supportable.authoring.scaffold import to_do
 from supportable.authoring.table_flaws import table_flaws
+from supportable.authoring.topic_flaws import missing_examples, unread_flaw, unread_topics, with_tested_topics
 from supportable.authoring.ways_out import ways_out
 from supportable.authoring.work_lists import load_work_lists
+from supportable.facts.vocabulary import latest
 from supportable.plan.make import load_model, planner_for
 from supportable.policy.clauses import Pack, select
 from supportable.policy.load import of_each
-from supportable.policy.pack_files import SHIPPED, pack_folders
+from supportable.policy.pack_files import BASE, SHIPPED, pack_folders
 from supportable.policy.packs import load_pack, load_upkeep
 from supportable.policy.upkeep import Upkeep
 
@@ -61,6 +63,8 @@ def policy_lint(
     found = of_each(folders, load_pack)
     own = list(zip(folders, found, _upkeep(folders, found), strict=True))
     checked = [_checked(pack, folder) for folder, pack, _ in own]
+    unread = _unread_topics(folders, found, packs, base=not names)
+    checked = [one._replace(flaws=(*one.flaws, *map(unread_flaw, topics))) for one, topics in zip(checked, unread, strict=True)]
     if notes or any(folder.parent == SHIPPED for folder in folders):
         behind = _left_behind(own, packs, support_on)
         checked = [one._replace(flaws=(*one.flaws, *behind.get(one.pack, ()))) for one in checked]
@@ -72,6 +76,22 @@ def policy_lint(
     return Lint(report, flaws_report.clean(everything), flaws_report.witnesses(everything))
 
 
+def _unread_topics(folders: Sequence[Path], found: Sequence[Pack], packs: Sequence[Path | str], *, base: bool) -> list[list[str]]:
+    """Return for each pack the topics of its vocabulary that no pack has a rule for; with `base`, the first gets those of the base pack."""
+
+    def defined(*names: str) -> list[str]:
+        return [topic.name for vocabulary in map(latest, names) if vocabulary for topic in vocabulary.topics]
+
+    owned = [defined(folder.resolve().name, *([BASE.name] if base and not at else [])) for at, folder in enumerate(folders)]
+    unread = unread_topics((topic for topics in owned for topic in topics), found)
+    linted = {folder.resolve().name for folder in folders}
+    others = (
+        folder for folder in pack_folders(tuple(map(Path, packs))) if folder.resolve().name not in linted and (folder / "topics").is_dir()
+    )
+    unread = unread_topics(unread, (load_pack(folder, examples=False) for folder in others))
+    return [[topic for topic in unread if topic in topics] for topics in owned]
+
+
 def _ending(packs: Sequence[Pack], as_of: str) -> Ending:
     found = dead_ends(packs, as_of, load_model(None, as_of), make=planner_for)
     return Ending(issuer=packs[0].issuer, flaws=found.flaws, values=found.looked_at, unfinished=found.unfinished)
@@ -80,12 +100,17 @@ def _ending(packs: Sequence[Pack], as_of: str) -> Ending:
 def _checked(pack: Pack, folder: Path) -> Checked:
     run = run_examples(pack)
     left = tuple(to_do(pack, load_work_lists(folder)))
-    flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(pack).flaws]
-    flaws += _wordless(pack)
+    flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(with_tested_topics(pack)).flaws]
+    flaws += [*_wordless(pack), *missing_examples(pack)]
     # What leads to a tier may be among the sentences that nobody has come to yet.
     flaws = [one._replace(severity=NOTE) if left and one.kind == "no clause leads there" else one for one in flaws]
     return Checked(
-        pack=pack.id, clauses=len(pack.clauses), examples=run.examples, problems=tuple(run.problems), flaws=tuple(flaws), to_do=left
+        pack=pack.id,
+        clauses=len(pack.clauses) + len(pack.topic_rules),
+        examples=run.examples,
+        problems=tuple(run.problems),
+        flaws=tuple(flaws),
+        to_do=left,
     )
 
 

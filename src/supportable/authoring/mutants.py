@@ -50,11 +50,11 @@ _TURNED = {
 
 def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
     """Yield every mutant of a clause with a requirement, in a fixed order."""
-    for changed, change in _conditions(clause.applies):
+    for changed, change in changed_conditions(clause.applies):
         yield Mutant(clause._replace(applies=changed), pack.matrices, f"applies: {change}")
     if clause.requires is None:
         return
-    for changed, change in _conditions(clause.requires):
+    for changed, change in changed_conditions(clause.requires):
         yield Mutant(clause._replace(requires=changed), pack.matrices, f"requires: {change}")
     for name in _matrices_of(clause.requires):
         for number, matrix in enumerate(pack.matrices):
@@ -76,7 +76,8 @@ def _matrices_of(condition: Condition) -> list[str]:
             return []
 
 
-def _conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
+def changed_conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
+    """Yield a condition with one thing changed, in every way, each with what was changed."""
     match condition:
         case Is(field, values):
             yield Not(condition), f"{field} negated"
@@ -100,20 +101,20 @@ def _conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
             for number, part in enumerate(parts):
                 rest = parts[:number] + parts[number + 1 :]
                 yield (make(rest) if rest else Always(TRUE if make is All else FALSE)), f"part {number + 1} dropped"
-                for changed, change in _conditions(part):
+                for changed, change in changed_conditions(part):
                     yield make((*parts[:number], changed, *parts[number + 1 :])), change
         case Not(part):
             yield part, "negation dropped"
-            for changed, change in _conditions(part):
+            for changed, change in changed_conditions(part):
                 if changed != Not(part):
                     yield Not(changed), change
         case Every(listing, part, if_empty):
             yield Some(listing, part), f"some of {listing} instead of every"
-            for changed, change in _conditions(part):
+            for changed, change in changed_conditions(part):
                 yield Every(listing, changed, if_empty), change
         case Some(listing, part):
             yield Every(listing, part), f"every of {listing} instead of some"
-            for changed, change in _conditions(part):
+            for changed, change in changed_conditions(part):
                 yield Some(listing, changed), change
         case Always(truth):
             yield Always(TRUE if truth is FALSE else FALSE), "always and never swapped"
@@ -173,6 +174,6 @@ def _of_row(row: Row) -> Iterator[tuple[Row, str]]:
             continue
         cells: tuple[Is | Order | Present | None, ...] = (*row.cells[:number], None, *row.cells[number + 1 :])
         yield row._replace(cells=cells), f"{cell.field} left open"
-        for changed, change in _conditions(cell):
+        for changed, change in changed_conditions(cell):
             if isinstance(changed, Is | Order | Present):
                 yield row._replace(cells=(*row.cells[:number], changed, *row.cells[number + 1 :])), change

@@ -10,17 +10,15 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from supportable.authoring.examples import ExampleRun, notices
 from supportable.checking import example_deployment
-from supportable.errors import DeploymentFileError, Problem, UsageError, nearest, reason_of
-from supportable.facts.conditions import Matrix
-from supportable.facts.deployment import Deployment
-from supportable.policy.clauses import Clause, Example, Pack
+from supportable.errors import UsageError, nearest, reason_of
+from supportable.policy.clauses import Pack
 from supportable.policy.load import check_documents, compiled_packs, load_packs, of_each, prepare
 from supportable.policy.pack_files import pack_folders
 from supportable.policy.packs import load_pack
 from supportable.policy.question import Question
 from supportable.policy.topics import with_all_topics
-from supportable.verdict.judge import outcome_of
 
 
 def policy_list(packs: Sequence[Path | str], width: int) -> str:
@@ -56,65 +54,18 @@ def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]
     return of_each(named_folders(names, packs), load_pack)
 
 
-class ExampleRun(NamedTuple):
-    """What the examples of a pack showed: problems, and of the mutants of its clauses how many were noticed."""
-
-    problems: list[Problem]
-    examples: int
-    caught: int
-    survivors: tuple[tuple[str, str], ...]
-
-
-_EXPECTED = {"holds": (2,), "fails": (0,), "unknown": (1, 4), "not-applicable": (3,)}
-
-
-STALE_EXAMPLE = "mend the example or the clause"
-"""The hint of an example that was understood, and does not come out as written."""
-
-
 def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
-    """Judge every example of every clause by the reference evaluator; with `mutate`, also every mutant of every requirement."""
+    """Judge every example of every clause by the reference evaluator; with `mutate`, also every mutant of a requirement or topic rule."""
     from supportable.authoring.mutants import mutants
+    from supportable.authoring.topic_examples import run_topic_examples
 
-    problems: list[Problem] = []
-    caught, survivors, count = 0, [], 0
+    run = ExampleRun()
     for clause in pack.clauses:
-        ready: list[tuple[Example, Deployment]] = []
-        for example in clause.examples:
-            count += 1
-            try:
-                ready.append((example, example_deployment(example)))
-            except DeploymentFileError as error:
-                problems.extend(error.problems)
-        for example, deployment in ready:
-            code = _example_outcome(clause, example, deployment, pack.matrices)
-            if code not in _EXPECTED[example.kind]:
-                problems.append(
-                    Problem(
-                        f"example `{example.kind}` of `{clause.id}` comes out {_OUTCOME_WORDS[code]}",
-                        example.place,
-                        STALE_EXAMPLE,
-                    )
-                )
-        if mutate and clause.kind == "requirement":
-            for mutant in mutants(clause, pack):
-                if any(
-                    _example_outcome(mutant.clause, example, deployment, mutant.matrices) not in _EXPECTED[example.kind]
-                    for example, deployment in ready
-                ):
-                    caught += 1
-                else:
-                    survivors.append((clause.id, mutant.change))
-    return ExampleRun(problems=problems, examples=count, caught=caught, survivors=tuple(survivors))
-
-
-def _example_outcome(clause: Clause, example: Example, deployment: Deployment, matrices: tuple[Matrix, ...]) -> int:
-    if example.as_of is not None:
-        matrices = tuple(matrix.on(example.as_of, example.known or example.as_of) for matrix in matrices)
-    return outcome_of(clause, deployment, matrices)
-
-
-_OUTCOME_WORDS = {0: "false", 1: "unknown", 2: "true", 3: "not applicable", 4: "unknown"}
+        ready = run.check(clause, clause.examples, pack.matrices, example_deployment)
+        for mutant in mutants(clause, pack) if mutate and clause.kind == "requirement" else ():
+            run.count(clause.id, mutant.change, noticed=notices(ready, mutant.clause, mutant.matrices))
+    run_topic_examples(pack, run, mutate=mutate)
+    return run
 
 
 def policy_mutate(names: Sequence[str], packs: Sequence[Path | str]) -> tuple[str, bool]:

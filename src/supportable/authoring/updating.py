@@ -10,7 +10,8 @@ import shutil
 from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
-from supportable.authoring.packs import STALE_EXAMPLE, run_examples
+from supportable.authoring.examples import STALE_EXAMPLE
+from supportable.authoring.packs import run_examples
 from supportable.errors import PackError, Place, Problem, SupportableError, UsageError, reason_of
 from supportable.evidence.bundles import Member, open_bundle
 from supportable.pages.words import counted
