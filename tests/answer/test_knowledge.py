@@ -6,7 +6,6 @@ import pytest
 
 from supportable import Advisor
 from supportable.answer.ground import ground_of
-from supportable.answer.questions import ASKING
 from supportable.answer.sentences import question_of
 from supportable.answer.settle import settle
 from supportable.facts.fields import FIELDS
@@ -139,7 +138,7 @@ def test_a_fact_that_a_vendor_rules_out_is_never_supported(system, workload, fac
 
 def test_a_count_is_asked_for_in_a_sentence_of_its_own():
     """ "How many" before the meaning of a field is no English."""
-    assert [one for one in FIELDS if one not in ASKING and question_of(one).startswith(("How many", "Please say"))] == []
+    assert [one for one in FIELDS if not FIELDS[one].question and question_of(one).startswith(("How many", "Please say"))] == []
 
 
 @pytest.mark.parametrize("host", [2016, 2019, 2022, 2025])

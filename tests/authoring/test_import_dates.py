@@ -179,7 +179,8 @@ def test_the_real_files_give_packs_without_survivors(command, shared, tmp_path, 
 )
 def test_the_packs_that_ship_are_what_the_importer_makes(shared, name, pack):
     """A pack that says it was imported is the import of the real file, byte for byte; the days of its history are taken from the pack."""
-    shipped = {path.relative_to(SHIPPED / pack).as_posix(): path.read_text() for path in (SHIPPED / pack).rglob("*.yaml")}
+    made = [path for path in (SHIPPED / pack).rglob("*.yaml") if path.parent.name not in ("vocabulary", "topics")]
+    shipped = {path.relative_to(SHIPPED / pack).as_posix(): path.read_text() for path in made}
     loaded = load_pack(SHIPPED / pack)
     days = {(table.id.partition(".")[2], row.id): row.dates.published for table in loaded.matrices for row in table.rows}
     life = parse_life_cycle(read_tree(shared / "evidence" / "endoflife.date" / "products" / f"{name}.md", Problems()), name, Problems())

@@ -8,7 +8,7 @@ from shipped import shipped_packs
 from supportable.authoring.packs import policy_coverage, run_examples
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Absent, Source
-from supportable.facts.fields import DEFAULTED
+from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import KINDS
 from supportable.verdict.judge import evaluate_clause
@@ -38,7 +38,7 @@ def test_every_clause_is_cited(pack, clause):
     assert clause.says
 
 
-@pytest.mark.parametrize("name", sorted(DEFAULTED))
+@pytest.mark.parametrize("name", sorted(name for name, field in FIELDS.items() if field.defaulted))
 def test_an_option_that_nobody_set_fails_no_clause(name):
     """`none` of an option says that its default is in force, which is not the value that any policy forbids."""
     unset = deployment_of("unset", {name: Absent((Source("cib.xml"),))})

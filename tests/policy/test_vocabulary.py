@@ -14,7 +14,6 @@ import yaml
 
 from running_console import Console
 from supportable.authoring.schemas import pack_schema
-from supportable.policy.pack_files import SHIPPED
 
 POWERHA = Path(__file__).parents[2] / "examples" / "powerha"
 ON = ("--pack", POWERHA, "--as-of", "2026-12-18")
@@ -148,8 +147,3 @@ def test_a_mistake_in_a_vocabulary_is_named_with_its_line(command, tmp_path, voc
     done = command("search", "x", "--pack", pack)
 
     assert done.returncode == 1 and message in done.stderr and "vocabulary.yaml:1" in done.stderr and "Traceback" not in done.stderr
-
-
-def test_no_pack_that_ships_has_a_vocabulary_file():
-    """It would be read only when the pack is not in the cache."""
-    assert list(SHIPPED.glob("*/vocabulary.yaml")) == []

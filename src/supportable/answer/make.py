@@ -34,7 +34,7 @@ from supportable.answer.parts import (
     Understood,
 )
 from supportable.answer.precedence import with_precedence
-from supportable.answer.questions import ASKING, IDENTITY, INVOLVED
+from supportable.answer.questions import IDENTITY, INVOLVED
 from supportable.answer.sentences import day_in_words, question_of
 from supportable.answer.settle import Settled, resting_on, settle
 from supportable.answer.silence import with_silence
@@ -268,7 +268,7 @@ def _questions(
         for name in dict.fromkeys(read.field for read in missing):  # type: ignore[attr-defined]
             fields[name] = fields.get(name, 0) + 1
     ranked = sorted(fields, key=lambda name: -fields[name])
-    asked = [Asked(ASKING.get(name) or question_of(name), (name,), "") for name in ranked]
+    asked = [Asked(question_of(name), (name,), "") for name in ranked]
     entries = settled.supposed.entries
     for one in assumed:
         if one.ask:

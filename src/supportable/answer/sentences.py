@@ -9,7 +9,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, Value, _Absent
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, written_question
 from supportable.policy.evaluate import Evaluation, Read
 from supportable.policy.sayings import filled
 
@@ -183,16 +183,14 @@ def support_question(field: str, value: Value | _Absent) -> str:
 def question_of(field: str) -> str:
     """Return a question for a fact by its meaning.
 
-    >>> question_of("nodes.os.edition"), question_of("nodes.os.server_core")
-    ('What is the operating system edition?', 'Please check whether the installation is Server Core.')
-    >>> question_of("cluster.sbd_devices"), question_of("nodes")
-    ('How many shared disks that SBD uses?', 'Which are the machines of the cluster, by name?')
+    >>> question_of("nodes.os.build"), question_of("cluster.failback")
+    ("What is the operating system's build?", 'Please check whether groups return to their preferred node by themselves.')
+    >>> question_of("nodes")
+    'Which machines belong to the cluster?'
     """
-    if field in FIELDS and FIELDS[field].question:
-        return FIELDS[field].question
+    if question := written_question(field):
+        return question
     meaning = _meaning(field)
-    if field in LISTINGS:
-        return f"Which are {meaning}?"
     if meaning.startswith("whether "):
         return f"Please check {meaning}."
     if meaning.startswith("what ") and not meaning.startswith("what the "):

@@ -24,8 +24,7 @@ from supportable.answer.minor_fixes import (
     roadmap_of,
 )
 from supportable.answer.parts import LIMITED, OPEN, SUPPORTED, Answer, Asked, Fine, Problem
-from supportable.answer.questions import ASKING
-from supportable.answer.sentences import day_in_words, joined
+from supportable.answer.sentences import day_in_words, joined, question_of
 from supportable.ask.life_cycle import end_was_asked
 from supportable.ask.phrase import says
 from supportable.evidence.names import name_of
@@ -74,7 +73,7 @@ def minor_release(judgement: Judgement) -> Answer | None:
     sold = joined([f"{name_of(BOUGHT, one)} (until {day_in_words(day)})" for one, day in days.items() if judgement.as_of <= day], "or")
     problem = _ended(pack, f"Fixes for {name} ended on {day_in_words(days[held])}.", sold=sold)
     if sold and bought is None:
-        asked = Asked(ASKING[BOUGHT], (BOUGHT,), "")
+        asked = Asked(question_of(BOUGHT), (BOUGHT,), "")
         return made._replace(status=OPEN, findings=(problem._replace(unless=f"you have {sold}"),), fine=found.fine, questions=(asked,))
     return made._replace(status=LIMITED, findings=(problem,), fine=found.fine)
 

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from supportable.answer.coverage import fields_required
 from supportable.answer.hints import how_to_find
 from supportable.answer.parts import Answer, Asked
-from supportable.answer.questions import ASKING, IDENTITY
+from supportable.answer.questions import IDENTITY
 from supportable.answer.when import When, fits
 from supportable.ask.choices import STATING, Choice, choices_for
 from supportable.errors import UsageError
@@ -20,7 +20,7 @@ from supportable.evidence.names import issuer_name, understand
 from supportable.evidence.names.telling import told_choices
 from supportable.evidence.plain_values import Answers
 from supportable.facts.fact import ABSENT, Value, _Absent
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, written_question
 from supportable.policy.clauses import fields_in
 from supportable.verdict.judge import Judgement
 
@@ -91,7 +91,7 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
     known = {**deployment.values, **(nodes[0].values if nodes else {})}
     for asked in (*_leading(answer, known), *answer.questions):
         # What several facts are asked for together is asked one by one, and only those that somebody can say.
-        fields = [one for one in asked.fields if one in STATING or one in ASKING] if len(asked.fields) > 1 else asked.fields
+        fields = [one for one in asked.fields if one in STATING or written_question(one)] if len(asked.fields) > 1 else asked.fields
         left = [one for one in fields if one not in answers and one not in known]
         if left:
             # What is known of the others stays, also where this one is answered by "nobody knows".
@@ -133,7 +133,7 @@ def rule_waiting_for(judgement: Judgement, field: str) -> str:
 def _question(asked: Asked, field: str, known: Mapping[str, Value | _Absent], judgement: Judgement) -> NextQuestion:
     together = field in STATING
     return NextQuestion(
-        text=asked.text if together else ASKING.get(field, asked.text),
+        text=asked.text if together else written_question(field) or asked.text,
         field=field,
         fields=asked.fields if together else (field,),
         # Who runs a product knows which it is.

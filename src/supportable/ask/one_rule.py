@@ -15,7 +15,7 @@ from supportable.answer.hints import how_to_find
 from supportable.answer.looks import Looks
 from supportable.answer.make import QUESTIONS_MAX
 from supportable.answer.parts import NOT_COVERED, OPEN, SUPPORTED, VERDICT, Answer, Asked, Assumed, Fine
-from supportable.answer.questions import ASKING, IDENTITY
+from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import question_of
 from supportable.ask.hearing import Heard
 from supportable.errors import UsageError, nearest
@@ -24,6 +24,7 @@ from supportable.evidence.plain_values import UNNAMED_NODES, Answers, with_answe
 from supportable.facts.conditions import Count
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, values_of
 from supportable.facts.fact import Fact, Source
+from supportable.facts.fields import written_question
 from supportable.policy.clauses import Clause, conditions_read, fields_read
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN, Compiled
 from supportable.policy.evaluate import evaluate
@@ -33,7 +34,7 @@ from supportable.verdict.judge import Judgement, judge
 
 _ONLY_THIS = Assumed("the other rules are met; they were not checked", (), None, ask=False, why="One rule alone was asked about.")
 _ALIKE = Assumed("what is said of a node holds for all nodes", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
-_QUESTIONS = {**{question.field: question.question for question in IDENTITY}, **ASKING}
+_QUESTIONS = {question.field: question.question for question in IDENTITY if not written_question(question.field)}
 
 
 def judge_rule(

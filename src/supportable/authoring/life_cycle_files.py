@@ -13,9 +13,11 @@ from supportable.errors import Place, Problem, UsageError, reason_of
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import Node
+from supportable.policy.pack_files import VOCABULARY_PARTS
 from supportable.policy.pack_writing import write_folder
 
 SIZE_MAX = 8 * 2**20
+_WRITTEN_BY_HAND = (*VOCABULARY_PARTS, "topics/*.yaml")
 _IMPORTED = "# Made by `supportable policy import-"
 
 
@@ -52,10 +54,18 @@ def _front_matter(data: bytes) -> bytes | None:
 
 
 def save_pack(folder: Path, files: Mapping[str, str]) -> None:
-    """Write the folder of a pack whole or not at all; a pack that was imported before is replaced, anything else is not touched."""
+    """Write the folder of a pack whole or not at all; a pack that was imported before is replaced, anything else is not touched.
+
+    The vocabulary and the topics of the pack that is replaced are kept.
+    """
     if folder.exists() and not _is_imported(folder):
         raise UsageError(f"`{folder}` is there, and is no pack that was imported", None, "name a folder that does not exist")
-    write_folder(folder, files, replace=True)
+    kept = [path for part in _WRITTEN_BY_HAND for path in folder.glob(part)]
+    try:
+        by_hand = {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in kept}
+    except (OSError, UnicodeDecodeError) as error:
+        raise UsageError(f"the vocabulary or topics of `{folder}` cannot be read: {error}", None, "nothing was changed") from None
+    write_folder(folder, {**by_hand, **files}, replace=True)
 
 
 def _is_imported(folder: Path) -> bool:

@@ -58,7 +58,7 @@ def deployment_schema() -> Schema:
 
 def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
-    in_vocabulary = {"anyOf": [{"required": [key]} for key in ("issuer", "fields", "values", "topics")]}
+    in_vocabulary = {"anyOf": [{"required": [key]} for key in ("issuer", "fields", "values", "topics", "synonyms", "platforms", "order")]}
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     rest = {"if": {"required": ["parts"]}, "then": _topic_rules(), "else": rest}
     return {
@@ -92,6 +92,14 @@ def _object(properties: Schema, required: tuple[str, ...] = (), **more: object) 
 
 def _list(items: Schema) -> Schema:
     return {"type": "array", "items": items}
+
+
+def _one_or_more(item: Schema) -> Schema:
+    return {"anyOf": [item, _list(item)]}
+
+
+def _mapping(values: Schema) -> Schema:
+    return {"type": "object", "additionalProperties": values}
 
 
 def _deployment() -> Schema:
@@ -225,16 +233,27 @@ def _head() -> Schema:
 
 
 def _vocabulary() -> Schema:
-    named: Schema = {"name": _WORD, "aliases": _TEXTS}
-    field = {"kind": {"enum": list(FIELD_KINDS)}, "meaning": _WORD, "question": _WORD, "collect": _WORD, "values": _TEXTS}
-    value = _object({"id": _WORD, **named}, ("id", "name"))
-    series = _object({"family": _WORD, "releases": _TEXTS, **named}, ("family", "name", "releases"))
+    named: Schema = {"name": _WORD, "full_name": _WORD, "aliases": _TEXTS}
+    implying = {**named, "implies": _mapping(_SCALAR)}
+    value = {"anyOf": [_WORD, _object({"id": _WORD, **implying, "built_on": _WORD}, ("id",))]}
+    releases = _one_or_more({"anyOf": [_WORD, _object({"release": _WORD, "id": _WORD, **named})]})
+    numbers = {"minor_field": _WORD, "version_field": _WORD}
+    series = _object({"family": _WORD, "prefix": _SCALAR, "releases": releases, **implying, **numbers}, ("family", "releases"))
+    way = _object({"how": _WORD, "platform": _WORD, "when": {"type": "object"}, "read_by": _WORD}, ("how",))
+    about = {"meaning": _WORD, "question": _WORD, "collect": _one_or_more({"anyOf": [_WORD, way]})}
+    field: Schema = {"kind": {"enum": list(FIELD_KINDS)}, **about, "label": _WORD, "keys": _TEXTS, "values": _one_or_more(value)}
+    field |= {"families": _mapping(_TEXTS), "like": _WORD, "from": _TEXTS, "names": _mapping(_object(implying, ("name",)))}
+    field |= dict.fromkeys(("none_is", "defaulted", "feature"), _SCALAR)
     return _object(
         {
             "topics": {"type": "object", "additionalProperties": {"type": "object", "required": ["name"]}},
             "issuer": _object(named, ("name",)),
             "fields": {"type": "object", "additionalProperties": _object(field, ("kind", "meaning"))},
             "values": {"type": "object", "additionalProperties": _list({"anyOf": [value, series]})},
+            "synonyms": _mapping(_TEXTS),
+            "platforms": _mapping({"type": "object"}),
+            "listings": _mapping(_object(about, ("meaning",))),
+            "order": _mapping(_TEXTS),
         }
     )
 

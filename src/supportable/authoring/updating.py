@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
 from supportable.authoring.examples import STALE_EXAMPLE
@@ -16,9 +17,10 @@ from supportable.errors import PackError, Place, Problem, SupportableError, Usag
 from supportable.evidence.bundles import Member, open_bundle
 from supportable.pages.words import counted
 from supportable.policy.clauses import Pack
-from supportable.policy.pack_files import PARTS, SHIPPED
+from supportable.policy.pack_files import PARTS, SHIPPED, Files
 from supportable.policy.pack_writing import write_folder
 from supportable.policy.packs import parse_files, revision_of
+from supportable.policy.vocabularies import add_stored
 
 _PARTS = ("pack.yaml", "upkeep.yaml", *PARTS)
 
@@ -26,6 +28,9 @@ _PARTS = ("pack.yaml", "upkeep.yaml", *PARTS)
 def update_packs(source: Path, folder: Path) -> str:
     """Take the packs of a file that are newer than those here; return what was taken and what was left."""
     brought = _packs_in(source)
+    # One pack may use a value that another of them brings. What is wrong with a vocabulary is reported with its pack below.
+    with suppress(PackError):
+        add_stored(*(_parts(name, files) for name, files in brought.items()))
     loaded = {name: _understood(name, files, source) for name, files in brought.items()}
     here = {name: max(revision_of(SHIPPED / name), revision_of(folder / name)) for name in loaded}
     taken = {name: pack for name, pack in loaded.items() if pack.revision > here[name]}
@@ -89,12 +94,15 @@ def _matches(path: PurePosixPath, pattern: str) -> bool:
     return len(path.parts) == pattern.count("/") + 1 and path.match(pattern)
 
 
+def _parts(name: str, files: dict[str, bytes]) -> Files:
+    return [(f"{name}/{part}", data) for part, data in files.items() if part != "upkeep.yaml"]
+
+
 def _understood(name: str, files: dict[str, bytes], source: Path) -> Pack:
     """Return a pack; where this version does not understand it, or it contradicts itself, say so in a sentence."""
-    parts = [(f"{name}/{part}", data) for part, data in files.items() if part != "upkeep.yaml"]
     problems: Sequence[Problem]
     try:
-        pack = parse_files(parts, name)
+        pack = parse_files(_parts(name, files), name)
         problems = run_examples(pack).problems
     except PackError as error:
         problems = error.problems

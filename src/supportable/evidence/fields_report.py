@@ -12,7 +12,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names import name_of
 from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.index import ways_to_write
-from supportable.evidence.names.keys import label, ways_to_call
+from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.pages.words import filled
 
@@ -30,7 +30,7 @@ def fields_with(words: Sequence[str]) -> list[Field]:
 
 def _text_of(field: Field) -> str:
     values = (name for value in field.values for name in (value, *ways_to_write(field.name, value)))
-    return joined(";".join((field.name, field.meaning, label(field.name), *ways_to_call(field.name), *values)))
+    return joined(";".join((field.name, field.meaning, label(field.name), *field.keys, *values)))
 
 
 def render_fields(words: Sequence[str], width: int) -> str:

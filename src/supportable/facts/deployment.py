@@ -32,7 +32,7 @@ from supportable.facts.fact import (
     Words,
     _Absent,
 )
-from supportable.facts.fields import BUILT_ON, DEFAULTED, FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.tuples import NamedTuple
 from supportable.facts.versions import version_key
 
@@ -244,10 +244,10 @@ def fact_of(observations: Sequence[Observation]) -> Fact:
     if len(observations) == 1:
         value, source = observations[0].value, observations[0].source
         return Absent((source,)) if value is ABSENT else Known(_redacted(name, value), (source,))
-    if name in DEFAULTED:
+    if FIELDS[name].defaulted:
         observations = [one for one in observations if one.value is not ABSENT] or observations
-    if name in BUILT_ON:
-        below = {BUILT_ON[name].get(one.value) for one in observations}
+    if FIELDS[name].built_on:
+        below = {base for product, base in FIELDS[name].built_on for observation in observations if observation.value == product}
         observations = [one for one in observations if one.value not in below]
     groups: dict[object, list[Observation]] = {}
     for one in observations:

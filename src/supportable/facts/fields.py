@@ -26,7 +26,12 @@ class Field(NamedTuple):
     """`kind` is name, integer, boolean, version, date or text; `families` holds the values of a name, each family in order.
 
     `family_names` go with the families of an ordered field. A question that names a `feature` asks about it. A topic's `meaning` is its
-    name; one that is `like` a field has that field's values.
+    name. A topic or field that is `like` another field has that field's values and names; `takes` limits it to the families of certain
+    releases, each from that release on.
+
+    `label` is its name on the screen, and `keys` are other keys that mean it. In a `defaulted` field `none` says that nobody set the
+    option. `built_on` pairs a product with what it is built on, which may be all that a guest sees of it. In both cases a source that
+    tells the value in force, or the product, says more and is no contradiction.
     """
 
     name: str
@@ -40,6 +45,11 @@ class Field(NamedTuple):
     family_names: tuple[str, ...] = ()
     feature: bool = False
     like: str = ""
+    takes: tuple[str, ...] | None = None
+    label: str = ""
+    keys: tuple[str, ...] = ()
+    defaulted: bool = False
+    built_on: tuple[tuple[str, str], ...] = ()
 
     @property
     def listing(self) -> str | None:
@@ -109,42 +119,20 @@ class Field(NamedTuple):
 
 
 class ListingKind(NamedTuple):
-    """What a listing lists, and how to get the complete list."""
+    """What a listing lists, how to get the complete list, and how to ask for it."""
 
-    meaning: str
-    collect: str
-
-
-LISTINGS: dict[str, ListingKind] = {
-    "nodes": ListingKind(
-        "the machines of the cluster, by name",
-        "name every node: `Get-ClusterNode`, the cluster's own configuration, or `nodes:` in a deployment file",
-    ),
-    "contracts": ListingKind(
-        "the support relationships the customer holds, one item a contract", "ask the customer; write `contracts:` in a deployment file"
-    ),
-    "changes": ListingKind(
-        "changes made to the cluster since its last complete validation, one item a change",
-        "ask the administrator; write `changes:` (or `changes: none`) in a deployment file",
-    ),
-    "components": ListingKind(
-        "the parts that a catalogue of hardware or certified components is asked about, one item a part",
-        "take stock of the parts; write `components:` in a deployment file",
-    ),
-}
+    meaning: str = ""
+    collect: str = ""
+    question: str = ""
 
 
-DEFAULTED = frozenset({"cluster.fencing_enabled", "cluster.startup_fencing", "cluster.no_quorum_policy", "cluster.maintenance_mode"})
-"""Options of which `none` says that nobody set them. A source that tells the value in force says more; it is no contradiction."""
+LISTINGS: dict[str, ListingKind] = dict.fromkeys(("nodes", "contracts", "changes", "components"), ListingKind())
+"""The base pack has their texts."""
 
 
-BUILT_ON: dict[str, dict[object, str]] = {
-    "nodes.hypervisor": {
-        "proxmox-ve": "kvm", "nutanix-ahv": "kvm", "openshift-virtualization": "kvm", "red-hat-virtualization": "kvm", "oracle-linux-kvm": "kvm",
-        "xenserver": "xen", "xcp-ng": "xen", "oracle-vm-server": "xen", "azure-local": "hyper-v",
-    }
-}  # fmt: skip
-"""What a product is built on, which is all that a guest sees of it. A source that names the product says more; it is no contradiction."""
+def written_question(name: str) -> str:
+    """Return the question that a vocabulary has for a field or listing, or nothing."""
+    return LISTINGS[name].question if name in LISTINGS else FIELDS[name].question if name in FIELDS else ""
 
 
 def collect_hint(name: str) -> str:

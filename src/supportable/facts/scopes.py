@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 
 from supportable.facts.conditions import All, Always, Any, Condition, Is, Not, Order, Present, holds, walk
 from supportable.facts.fact import Value, _Absent
+from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate
 
 ALWAYS: Condition = Always(TRUE)
@@ -45,3 +46,8 @@ def truth_for(condition: Condition, known: Known) -> Truth:
 def atoms_of(condition: Condition) -> Iterator[Is | Order | Present]:
     """Yield the tests of single fields in a condition."""
     return (part for part in walk(condition) if isinstance(part, (Is, Order, Present)))
+
+
+def topic_test(topic: str) -> Condition:
+    """Return "this topic is used"."""
+    return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)

@@ -7,22 +7,44 @@ from __future__ import annotations
 
 from _pickle import loads  # the same function as in `pickle`, whose import is a twentieth of a check
 from _thread import RLock
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any, TypeVar
 
-from supportable.facts.fields import FIELDS, TOPICS, Field
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, Field, ListingKind
 from supportable.facts.tuples import NamedTuple
 
 _Made = TypeVar("_Made")
 
+ISSUER = "issuer"
+"""Stands in place of a field in the name of an issuer."""
+SERIES = "*"
+"""Ends the identifier, and stands in the names, of all releases of a series (`sles-*`)."""
+
 
 class Name(NamedTuple):
-    """What a value is called, as a line of `names/values.yaml`: the field (or `issuer`), the value or series, and the cells."""
+    """What a value, a series of releases or an issuer is called.
+
+    `implies` are the fields and values that follow from it. In a series, the value `*` is the number after the release (the 4 of 9.4) and
+    `**` is the whole number.
+    """
 
     field: str
     value: str
-    line: str
+    short: str
+    full: str
+    aliases: tuple[str, ...] = ()
+    implies: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def spellings(self) -> tuple[str, ...]:
+        """All ways to write it, the short name first."""
+        return (self.short, self.full, *self.aliases)
+
+    def of_release(self, value: str) -> tuple[str, str]:
+        """Return the short and the full name of one release of this series."""
+        release = value.removeprefix(self.value[:-1]).replace("-", " ").replace("r2", "R2")
+        return self.short.replace(SERIES, release), self.full.replace(SERIES, release)
 
 
 class Family(NamedTuple):
@@ -31,21 +53,25 @@ class Family(NamedTuple):
     field: str
     name: str
     values: tuple[str, ...]
+    built_on: str = ""
 
 
 class Vocabulary(NamedTuple):
     """What one pack adds. `digest` is that of its files.
 
-    `tables` are its defaults, phrases and the like by their key in the file. They are pickled, because a run needs only a few of them.
+    `tables` are its defaults, phrases and the like by their key in the file. They and the `names` are pickled, because a run needs
+    only a few of them. Only the base pack has `listings` and an `order`.
     """
 
     pack: str
     digest: str = ""
     fields: tuple[Field, ...] = ()
     families: tuple[Family, ...] = ()
-    names: tuple[Name, ...] = ()
+    names: bytes = b""
     topics: tuple[Field, ...] = ()
     tables: tuple[tuple[str, bytes], ...] = ()
+    listings: tuple[tuple[str, ListingKind], ...] = ()
+    order: bytes = b""
 
 
 SHIPPED: list[Vocabulary] = []
@@ -75,6 +101,19 @@ def add(vocabularies: Iterable[Vocabulary], into: list[Vocabulary] = ADDED) -> N
             forget()
 
 
+def catalogue() -> tuple[dict[str, Any], ...]:
+    """Return a copy of the fields, topics and listings."""
+    return dict(FIELDS), dict(TOPICS), dict(LISTINGS)
+
+
+def start_with(shipped: Iterable[Vocabulary], made: Sequence[Mapping[str, Any]]) -> None:
+    """Fill the empty catalogue with what `catalogue` returned after these vocabularies were added, which is quicker than adding them."""
+    SHIPPED[:] = shipped
+    FIELDS.update(made[0])
+    TOPICS.update(made[1])
+    LISTINGS.update(made[2])
+
+
 def forget() -> None:
     """Drop everything that was made from the catalogue."""
     for drop in ON_ADDITION:
@@ -85,14 +124,48 @@ def extend_catalogue(vocabularies: list[Vocabulary]) -> None:
     """Add the fields, values and topics that the catalogue lacks. A longer family replaces that of an earlier revision of the pack."""
     for field in (field for vocabulary in vocabularies for field in vocabulary.fields):
         known = FIELDS.get(field.name)
-        FIELDS[field.name] = field if known is None else _with_families(field, _families_of(known))
+        FIELDS[field.name] = field if known is None else _with_families(field._replace(built_on=known.built_on), _families_of(known))
     for family in (family for vocabulary in vocabularies for family in vocabulary.families):
         FIELDS[family.field] = _with_families(FIELDS[family.field], (family,))
+    for vocabulary in vocabularies:
+        LISTINGS.update(vocabulary.listings)
+        if vocabulary.order:
+            _arrange(loads(vocabulary.order))
+    for field in [field for field in FIELDS.values() if field.like in FIELDS and field.takes != ()]:
+        FIELDS[field.name] = _with_values_of(field, FIELDS[field.like])
     TOPICS.update((topic.name, topic) for vocabulary in vocabularies for topic in vocabulary.topics)
     # A topic that holds a release has the values of its field, whichever pack adds them.
     for topic in [topic for topic in TOPICS.values() if topic.like]:
         like = FIELDS[topic.like]
         TOPICS[topic.name] = topic._replace(kind=like.kind, families=like.families, family_names=like.family_names, ordered=like.ordered)
+
+
+def _arrange(order: Mapping[str, Sequence[str]]) -> None:
+    """Sort the fields and their values. A field that is not listed goes to the end of its group, and a value to the end of all."""
+    places = {name: place for place, name in enumerate(order.get("fields", ()))}
+    ends = {name.partition(".")[0]: place + 0.5 for name, place in places.items()}
+    for name in sorted(FIELDS, key=lambda name: places.get(name, ends.get(name.partition(".")[0], len(places)))):
+        field = FIELDS.pop(name)
+        FIELDS[name] = _in_order(field, order[name]) if name in order else field
+
+
+def _in_order(field: Field, listed: Sequence[str]) -> Field:
+    def place(name: str) -> int:
+        return listed.index(name) if name in listed else len(listed)
+
+    if not field.ordered:
+        return field._replace(families=(tuple(sorted(field.values, key=place)),))
+    names = tuple(sorted(field.family_names, key=place))
+    return field._replace(families=tuple(map(field.family, names)), family_names=names)
+
+
+def _with_values_of(field: Field, like: Field) -> Field:
+    """Return a field with the values that it takes from another, before those of its own."""
+    taken = _families_of(like)
+    if field.takes is not None:
+        starts = [(family, family.values.index(first)) for family in taken for first in field.takes if first in family.values]
+        taken = [family._replace(values=family.values[start:]) for family, start in starts]
+    return _with_families(field._replace(families=(), family_names=(), ordered=like.ordered), (*taken, *_families_of(field)))
 
 
 def _families_of(field: Field) -> list[Family]:
@@ -101,8 +174,9 @@ def _families_of(field: Field) -> list[Family]:
 
 
 def _with_families(field: Field, families: Iterable[Family]) -> Field:
-    merged = _families_of(field)
+    merged, built_on = _families_of(field), dict(field.built_on)
     for family in families:
+        built_on.update((value, family.built_on) for value in family.values if family.built_on)
         same = (place for place, known in enumerate(merged) if not set(known.values).isdisjoint(family.values) or known.name == family.name)
         place = next(same, None)
         if place is None:
@@ -112,8 +186,8 @@ def _with_families(field: Field, families: Iterable[Family]) -> Field:
             merged[place] = merged[place]._replace(values=(*(value for value in shorter if value not in longer), *longer))
         else:
             merged[place] = merged[place]._replace(values=tuple(dict.fromkeys((*merged[place].values, *family.values))))
-    names = tuple(family.name for family in merged) if field.ordered else ()
-    return field._replace(families=tuple(family.values for family in merged), family_names=names)
+    names = tuple(family.name for family in merged) if any(family.name for family in merged) else ()
+    return field._replace(families=tuple(family.values for family in merged), family_names=names, built_on=tuple(built_on.items()))
 
 
 def latest(pack: str) -> Vocabulary | None:
@@ -128,6 +202,11 @@ def table(key: str) -> tuple[Any, ...]:
     shipped = [vocabulary.pack for vocabulary in (*SHIPPED[1:], *SHIPPED[:1])]
     packs = [*(pack for pack in counting if pack not in shipped), *shipped]
     return tuple(entry for pack in packs for name, data in counting[pack].tables if name == key for entry in loads(data))
+
+
+def all_names() -> list[Name]:
+    """Return the names that the vocabularies give, those of the packs that ship first."""
+    return [name for vocabulary in (*SHIPPED, *ADDED) if vocabulary.names for name in loads(vocabulary.names)]
 
 
 def owner_of(field: str, value: str | None = None) -> str | None:

@@ -38,3 +38,7 @@ weak:
 # The cluster software of a Linux that is named before.
 linux:
   words: HA; High Availability; HA Add-On; HAE; HA Extension; HA Cluster; High Availability Cluster
+
+# These are not read as a name with a typing mistake.
+ordinary:
+  words: fields; files; series; stands; takes; write

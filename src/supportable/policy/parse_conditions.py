@@ -26,10 +26,10 @@ from supportable.facts.conditions import (
 )
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES
+from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.files.yaml_checks import Problems, near
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
-from supportable.policy.topics import topic_test
 
 NEVER: Condition = Always(FALSE)
 IF_EMPTY = {"holds": TRUE, "fails": FALSE, "unknown": UNKNOWN}

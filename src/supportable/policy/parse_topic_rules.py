@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from supportable.facts.conditions import All, Always
 from supportable.facts.fields import USES
-from supportable.facts.scopes import ALWAYS
+from supportable.facts.scopes import ALWAYS, topic_test
 from supportable.facts.truth import FALSE
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Node, Table
@@ -14,7 +14,6 @@ from supportable.policy.clauses import Pack, TopicGroup, TopicRule
 from supportable.policy.parse import example_of, examples_of, saying_of
 from supportable.policy.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parse_values import optional_text, tables_of, text_of
-from supportable.policy.topics import topic_test
 
 _KEYS = ("id", "uses", "unless_uses", "applies", "requires", "caps", "failed", "fix", "provided", "examples")
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from supportable.files.yaml_checks import Problems, needed
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
@@ -51,3 +53,19 @@ def flag_of(table: Table, key: str, problems: Problems) -> bool:
     if node is not None and not (isinstance(node, Scalar) and node.text in ("true", "false")):
         problems.say(f"`{key}` is `true` or `false`", node.place)
     return isinstance(node, Scalar) and node.text == "true"
+
+
+def mapping_of(table: Table, key: str, problems: Problems) -> Table | None:
+    """Return the mapping under a key, `None` where there is none."""
+    node = table.get(key)
+    if node is not None and not isinstance(node, Table):
+        problems.say(f"`{key}` is a mapping", node.place, "see the example in docs/vocabulary.md")
+    return node if isinstance(node, Table) else None
+
+
+def mappings_of(table: Table, key: str, problems: Problems) -> Iterator[tuple[Scalar, Table]]:
+    """Yield the mappings that stand by name under a key."""
+    outer = mapping_of(table, key, problems) or Table([], table.place)
+    for name, _ in outer.pairs:
+        if (entry := mapping_of(outer, name.text, problems)) is not None:
+            yield name, entry

@@ -11,19 +11,27 @@ from pickle import dumps
 from typing import NamedTuple
 
 from supportable.errors import PackError, Place
+from supportable.facts.conditions import Condition
 from supportable.facts.fields import FIELDS, TOPICS, Field
-from supportable.facts.vocabulary import Family, Name, Vocabulary, extend_catalogue, owner_of
+from supportable.facts.vocabulary import Name, Vocabulary, extend_catalogue, owner_of, table
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Scalar, Table
-from supportable.policy.pack_files import Files, is_vocabulary
-from supportable.policy.parse_fields import check_product, mappings_of, parse_field, parse_issuer, parse_topic, parse_values
-from supportable.policy.parse_values import optional_text
+from supportable.policy.pack_files import BASE, Files, is_vocabulary
+from supportable.policy.parse_fields import check_like, parse_field, parse_listings, parse_order, parse_topic
+from supportable.policy.parse_names import Values, check_references, entries_of, parse_issuer, parse_own_names, parse_values
+from supportable.policy.parse_synonyms import parse_synonyms
+from supportable.policy.parse_values import mappings_of, optional_text
+from supportable.policy.parse_ways import parse_platforms, parse_ways
 
-TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {}
+TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
+    "platforms": parse_platforms,
+    "synonyms": parse_synonyms,
+}
 """By its key in a vocabulary file, the parser of each table. It takes the whole file; `facts.vocabulary.table` gives the entries back."""
 
 KEYS = ("issuer", "fields", "values", "topics", *TABLES)
+BASE_KEYS = (*KEYS, "listings", "order")
 
 
 class _Written(NamedTuple):
@@ -38,21 +46,24 @@ def parse_vocabularies(packs: Sequence[Files]) -> list[Vocabulary]:
     written = [_written(files, problems) for files in packs]
     owners: dict[tuple[str, str | None], Place] = {}
     with _restored_catalogue():
-        found = [Vocabulary(one.pack, fields=tuple(_fields(one, "fields", parse_field, owners, problems))) for one in written]
+        found = [_with_fields(pack, owners, problems) for pack in written]
         extend_catalogue(found)
-        values = [list(_values(one, owners, problems)) for one in written]
+        values = [list(_values(pack, owners, problems)) for pack in written]
         found = [
             vocabulary._replace(
-                families=tuple(family for family, _, _ in own),
-                names=(*(name for file in one.files for name in parse_issuer(file, one.issuer, problems)), *(name for _, name, _ in own)),
-                topics=tuple(_fields(one, "topics", parse_topic, owners, problems)),
+                families=tuple(value.family for value in own),
+                names=dumps([*_own_names(pack, vocabulary, problems), *(name for value in own for name in value.names)]),
+                topics=tuple(_fields(pack, "topics", parse_topic, owners, problems)),
             )
-            for vocabulary, one, own in zip(found, written, values, strict=True)
+            for vocabulary, pack, own in zip(found, written, values, strict=True)
         ]
         extend_catalogue(found)
-        for family, _, entry in (value for own in values for value in own):
-            check_product(family, entry, problems)
-        found = [vocabulary._replace(tables=tuple(_tables(one, problems))) for vocabulary, one in zip(found, written, strict=True)]
+        for vocabulary, pack, own in zip(found, written, values, strict=True):
+            _check_references(pack, vocabulary, own, problems)
+        platforms = _platforms(written)
+        found = [
+            vocabulary._replace(tables=tuple(_tables(pack, platforms, problems))) for vocabulary, pack in zip(found, written, strict=True)
+        ]
     if problems:
         raise PackError(problems)
     return found
@@ -80,7 +91,7 @@ def _written(files: Files, problems: Problems) -> _Written:
             tree, found = read_marked(data, name)
             problems.extend(found)
             if isinstance(tree, Table):
-                known_keys(tree, KEYS, problems)
+                known_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
                 tables.append(tree)
             elif tree is not None:
                 problems.say("a vocabulary is a mapping", tree.place, "start with `values:` or `fields:`")
@@ -89,6 +100,16 @@ def _written(files: Files, problems: Problems) -> _Written:
 
 _Owners = dict[tuple[str, str | None], Place]
 """Where each field, topic and value of the packs that are being read is defined."""
+
+
+def _with_fields(pack: _Written, owners: _Owners, problems: Problems) -> Vocabulary:
+    found = Vocabulary(pack.pack, fields=tuple(_fields(pack, "fields", parse_field, owners, problems)))
+    if pack.pack != BASE.name or pack.issuer:
+        return found
+    return found._replace(
+        listings=tuple(listing for file in pack.files for listing in parse_listings(file, problems)),
+        order=dumps({key: listed for file in pack.files for key, listed in parse_order(file, problems).items()}),
+    )
 
 
 def _fields(
@@ -106,18 +127,46 @@ def _fields(
             yield field
 
 
-def _values(pack: _Written, owners: _Owners, problems: Problems) -> Iterator[tuple[Family, Name, Table]]:
-    for family, name, entry in (found for file in pack.files for found in parse_values(file, problems)):
+def _field_entries(pack: _Written, vocabulary: Vocabulary) -> list[tuple[Field, Table]]:
+    entries = {name.text: entry for file in pack.files for name, entry in mappings_of(file, "fields", Problems())}
+    return [(field, entries[field.name]) for field in vocabulary.fields]
+
+
+def _own_names(pack: _Written, vocabulary: Vocabulary, problems: Problems) -> Iterator[Name]:
+    for file in pack.files:
+        yield from parse_issuer(file, pack.issuer, problems)
+    for field, entry in _field_entries(pack, vocabulary):
+        yield from parse_own_names(field.name, entry, problems)
+
+
+def _check_references(pack: _Written, vocabulary: Vocabulary, values: list[Values], problems: Problems) -> None:
+    for value in values:
+        check_references(value.family.field, value.entry, problems)
+    for field, entry in _field_entries(pack, vocabulary):
+        check_like(field, entry, problems)
+        for named in (*entries_of(entry, "values", "id", Problems()), *(named for _, named in mappings_of(entry, "names", Problems()))):
+            check_references(field.name, named, problems)
+
+
+def _values(pack: _Written, owners: _Owners, problems: Problems) -> Iterator[Values]:
+    for family, names, entry in (found for file in pack.files for found in parse_values(file, problems)):
         for value in family.values:
             if (family.field, value) in owners or (value in FIELDS[family.field].values and owner_of(family.field, value) != pack.pack):
                 problems.say(
                     f"`{value}` is a value of `{family.field}` already", entry.place, "use it in clauses without defining it again"
                 )
             owners[family.field, value] = entry.place
-        yield family, name, entry
+        yield Values(family, names, entry)
 
 
-def _tables(pack: _Written, problems: Problems) -> Iterator[tuple[str, bytes]]:
+def _platforms(packs: Sequence[_Written]) -> dict[str, Condition]:
+    """Return the platforms of the loaded packs and of these. Their mistakes are reported with the other tables."""
+    return dict([*table("platforms"), *(pair for pack in packs for file in pack.files for pair in parse_platforms(file, Problems()))])
+
+
+def _tables(pack: _Written, platforms: Mapping[str, Condition], problems: Problems) -> Iterator[tuple[str, bytes]]:
+    if ways := [entry for file in pack.files for entry in parse_ways(file, platforms, problems)]:
+        yield "collect", dumps(ways)
     for key, parse in TABLES.items():
         if entries := [entry for file in pack.files for entry in parse(file, problems)]:
             yield key, dumps(entries)

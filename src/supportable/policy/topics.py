@@ -11,6 +11,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Every, Is,
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absent, Known, _Absent
 from supportable.facts.fields import FIELDS, USES
+from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE
 from supportable.policy.clauses import Clause, Pack, TopicRule
 from supportable.policy.compile import Compiled, compile_pack
@@ -29,11 +30,6 @@ def topics_of(deployment: Deployment) -> frozenset[str]:
 def unused(topic: str) -> bool | _Absent:
     """Return the value of a topic that is not used."""
     return False if FIELDS[topic].kind == "boolean" else ABSENT
-
-
-def topic_test(topic: str) -> Condition:
-    """Return "this topic is used"."""
-    return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)
 
 
 def with_unused(deployment: Deployment, topics: Iterable[str]) -> Deployment:

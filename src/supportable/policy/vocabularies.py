@@ -27,15 +27,15 @@ def load_vocabularies(extra: Sequence[Path | str]) -> None:
     _load([str(folder) for folder in folders if folder.parent != SHIPPED], vocabulary.ADDED)
 
 
-def add_stored(files: Files) -> None:
-    """Add the vocabulary among the files of a pack, as a case has them. It does not replace the tables of a pack that is loaded."""
-    digest = _digest(files)
-    if not any(is_vocabulary(name) for name, _ in files) or any(one.digest == digest for one in (*vocabulary.SHIPPED, *vocabulary.ADDED)):
+def add_stored(*packs: Files) -> None:
+    """Add the vocabularies among the files of packs, as a case has them. They do not replace the tables of a pack that is loaded."""
+    known = {loaded.digest for loaded in (*vocabulary.SHIPPED, *vocabulary.ADDED)}
+    new = [files for files in packs if any(is_vocabulary(name) for name, _ in files) and _digest(files) not in known]
+    if not new:
         return
     with vocabulary.LOCK:
-        (stored,) = _parsed([files])
-        loaded = vocabulary.latest(stored.pack)
-        vocabulary.add([stored if loaded is None else stored._replace(tables=loaded.tables)])
+        pairs = [(stored, vocabulary.latest(stored.pack)) for stored in _parsed(new)]
+        vocabulary.add([stored if loaded is None else stored._replace(tables=loaded.tables) for stored, loaded in pairs])
 
 
 def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
@@ -50,12 +50,16 @@ def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
     with vocabulary.LOCK:
         kept = path and read_trusted(path)
         if isinstance(kept, tuple) and kept[0] == stamp:
-            vocabulary.add(kept[1], into)
+            if shipped:
+                vocabulary.add(kept[1], into)
+            else:
+                vocabulary.start_with(kept[1], kept[2])
             return
         parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in found])
         vocabulary.add(parsed, into)
+        made = () if shipped else vocabulary.catalogue()
     if path:
-        save(path, dumps((stamp, parsed)))
+        save(path, dumps((stamp, parsed, made)))
 
 
 def _state(folder: str) -> list[tuple[str, int, int]]:

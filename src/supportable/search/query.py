@@ -15,12 +15,14 @@ from supportable.evidence.names import full_name_of
 from supportable.evidence.names.table import lines
 from supportable.evidence.names.understanding import read_text
 from supportable.facts.fields import FIELDS
+from supportable.facts.vocabulary import per_catalogue, table
 
 TEXT_MAX = 4_000
 """So many characters of a text are read."""
 STORY_WORDS = 30
 SYNONYM_WORDS = 4
 
+_LISTS = "language/search.yaml"
 _WORD = re.compile(r"\d+(?:\.\d+)+|[^\W_]+")
 _ADDRESS = re.compile(r"https?://\S+")
 
@@ -99,8 +101,8 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
 
 @cache
 def word_list(name: str) -> frozenset[str]:
-    """Return a list of words from `names/search.yaml`."""
-    return frozenset(word for group, key, line in lines("search.yaml") if (group, key) == ("words", name) for word in line.split("; "))
+    """Return a list of words from `language/search.yaml`."""
+    return frozenset(word for group, key, line in lines(_LISTS) if (group, key) == ("words", name) for word in line.split("; "))
 
 
 def _synonyms(words: Sequence[str]) -> list[str]:
@@ -110,7 +112,7 @@ def _synonyms(words: Sequence[str]) -> list[str]:
     return [term for group in _groups() if not phrases.isdisjoint(group) for term in group if term not in phrases]
 
 
-@cache
+@per_catalogue
 def _groups() -> list[list[str]]:
-    found = (f"{key}; {line}" for group, key, line in lines("search.yaml") if group == "synonyms")
-    return [line.lower().replace("-", " ").replace("/", " ").split("; ") for line in found]
+    general = ((key, *line.split("; ")) for group, key, line in lines(_LISTS) if group == "synonyms")
+    return [[term.lower().replace("-", " ").replace("/", " ") for term in group] for group in (*general, *table("synonyms"))]

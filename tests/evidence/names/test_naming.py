@@ -8,7 +8,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.evidence.names import full_name_of, issuer_name, name_of
-from supportable.evidence.names.table import FOLDER, lines, table
+from supportable.evidence.names.table import PACKAGE, lines, table
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import read_marked
@@ -62,21 +62,19 @@ def test_every_issuer_of_a_pack_that_ships_has_a_name_of_its_own():
 
 def test_the_table_names_only_values_that_there_are():
     """A line of the table belongs to a value of its field, or to a series that has one."""
-    for field, value, _ in lines("values.yaml"):
-        if field != "issuer" and value:
-            # Client releases of Windows are values of the witness server, which has the names of `nodes.os.release`.
-            known = (*FIELDS[field].values, *(FIELDS["cluster.witness.os.release"].values if field == "nodes.os.release" else ()))
-            assert (
-                value in (*known, "none")
-                or (FIELDS[field].kind == "boolean" and value in ("true", "false"))
-                or (value.endswith("*") and any(one.startswith(value[:-1]) for one in known))
-            ), (field, value)
+    for field, value in ((field, value) for field, own in table().items() if field != "issuer" for value in own):
+        known = FIELDS[field].values
+        assert (
+            value in (*known, "none")
+            or (FIELDS[field].kind == "boolean" and value in ("true", "false"))
+            or (value.endswith("*") and any(one.startswith(value[:-1]) for one in known))
+        ), (field, value)
 
 
-@pytest.mark.parametrize("file", ["values.yaml", "words.yaml", "keys.yaml"])
+@pytest.mark.parametrize("file", ["names/words.yaml", "names/groups.yaml", "language/search.yaml"])
 def test_the_quick_reading_of_the_tables_is_that_of_yaml(file):
     """The files are YAML, and the reading line by line gives what a YAML parser gives."""
-    tree, problems = read_marked((FOLDER / file).read_bytes(), file)
+    tree, problems = read_marked((PACKAGE / file).read_bytes(), file)
     assert problems == [] and isinstance(tree, Table)
     found = []
     for group, node in tree.pairs:

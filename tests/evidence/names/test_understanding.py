@@ -18,9 +18,8 @@ NAMES = [
     (field, value, name.strip())
     for field, own in table().items()
     if field in FIELDS and field not in index().same
-    for value, line in own.items()
-    for cell in line.split("|")[:3]
-    for name in cell.split(";")
+    for value, named in own.items()
+    for name in dict.fromkeys(named.spellings)
     if name.strip() and (SERIES in value or joined(name) in index().values)
 ]
 """Every name of the tables, with its field and value."""

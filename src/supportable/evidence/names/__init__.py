@@ -1,7 +1,6 @@
 """Names and facts: what people call a value, and what the words of people say.
 
-In: a field and its value, or an issuer. Out: a name to print. The one table of names is `names/values.yaml`. Identifiers (`rhel-9`) are for
-files and machines; whatever people read has names.
+The names stand in the vocabularies of the packs. Identifiers (`rhel-9`) are for files and machines; whatever people read has names.
 """
 
 from __future__ import annotations
@@ -69,7 +68,7 @@ def issuer_called(text: str) -> str:
     from supportable.evidence.names.table import table
 
     issuers, together = table()["issuer"], joined(text.strip().rstrip("."))
-    named = (issuer for issuer, line in issuers.items() if together in joined(f"{issuer};{line.replace('|', ';')}").split(";"))
+    named = (issuer for issuer, name in issuers.items() if together in map(joined, (issuer, *name.spellings)))
     return text.strip() if text in issuers or not together else next(named, text.strip())
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.table import SERIES, lines_joined, table
+from supportable.evidence.names.table import SERIES, lines_joined, names_in, table
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 from supportable.facts.vocabulary import ON_ADDITION
@@ -41,17 +41,14 @@ def index() -> Index:
     heads: dict[str, tuple[Sense, ...]] = {}
     also: dict[Sense, tuple[tuple[str, str], ...]] = {}
     names: dict[Sense, list[str]] = {}
-    same: dict[str, str] = {}
-    for field, value, line, together in lines_joined("values.yaml"):
-        if not value:
-            same[field] = line.removeprefix("= ")
-        elif field != "issuer" and _known(field, value):
+    same = {name: field.like for name, field in FIELDS.items() if field.like}
+    # Of the senses of one name, those of fields with named values come before yes and no.
+    for field in sorted((field for field in FIELDS if field in table()), key=lambda field: FIELDS[field].kind == "boolean"):
+        for value, named in table()[field].items():
             sense = (field, value)
-            cells = together.split("|")
-            names[sense] = written = ";".join(cells[:3]).split(";")
-            if len(cells) > 3:
-                given = (one.partition("=") for one in line.split("|")[3].split(";"))
-                also[sense] = tuple((name.strip(), text) for name, _, text in given)
+            names[sense] = written = joined(";".join(named.spellings)).split(";")
+            if named.implies:
+                also[sense] = named.implies
             into, ending = (heads, SERIES) if value.endswith(SERIES) else (values, "")
             for name in written:
                 plain = name.replace(ending, "") if ending else name
@@ -59,17 +56,12 @@ def index() -> Index:
                     into[plain] = (*into[plain], sense) if plain in into and sense not in into[plain] else into.get(plain, (sense,))
     releases = _releases(values, heads, names, also)
     words: dict[str, dict[str, str]] = {}
-    for group, key, _, line in lines_joined("words.yaml"):
+    for group, key, _, line in lines_joined("names/words.yaml"):
         words.setdefault(group, {}).update(dict.fromkeys(line.split(";"), key))
     return Index(values=values, heads=heads, releases=releases, also=also, words=words, same=same)
 
 
 ON_ADDITION.append(index.cache_clear)
-
-
-def _known(field: str, value: str) -> bool:
-    """Whether a field has the value; client releases of Windows are values of the witness server alone."""
-    return value.endswith(SERIES) or value in FIELDS[field].values or value in ("none", "true", "false")
 
 
 def _releases(
@@ -97,11 +89,10 @@ def _releases(
 
 
 def ways_to_write(field: str, value: str) -> Iterator[str]:
-    """Yield the names of a value as the table writes them, the short one first."""
-    line = table().get(field, {}).get(value, "")
+    """Yield the names of a value as its vocabulary writes them, the short one first."""
+    named = names_in(field).get(value)
     seen = set()
-    for cell in line.split("|")[:3]:
-        for name in cell.split(";"):
-            if name.strip() and joined(name) not in seen:
-                seen.add(joined(name))
-                yield name.strip()
+    for name in named.spellings if named else ():
+        if joined(name) not in seen:
+            seen.add(joined(name))
+            yield name

@@ -7,27 +7,31 @@ cluster itself: the domain of a witness is not that of the nodes.
 
 from __future__ import annotations
 
-from functools import lru_cache
-
 from supportable.errors import nearest
 from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.table import lines_joined
+from supportable.evidence.names.table import lines
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
+from supportable.facts.vocabulary import per_catalogue
 
 _GROUPS = {name.rpartition(".")[0] for name in FIELDS} | {name.partition(".")[0] for name in FIELDS}
 _OF_OTHER_THINGS = ("cluster.witness.", "directory.", "replication.", "contracts.", "changes.", "components.")
 
 
-@lru_cache(maxsize=1)
-def _keys() -> tuple[dict[str, str], dict[str, list[str]]]:
-    """What each field is called on the screen, and the fields that each key may mean."""
-    shown: dict[str, str] = {}
+@per_catalogue
+def _groups() -> dict[str, tuple[str, ...]]:
+    """Return what each group of fields is called: its label, then other keys."""
+    return {name: tuple(line.split("; ")) for _, name, line in lines("names/groups.yaml")}
+
+
+@per_catalogue
+def _meant() -> dict[str, list[str]]:
+    """Return the groups and fields that each key may mean."""
+    fields = {name: (field.label, *field.keys) for name, field in FIELDS.items() if field.label or field.keys}
     meant: dict[str, list[str]] = {}
-    for _, name, line, together in lines_joined("keys.yaml"):
-        shown[name] = line.partition("|")[0].strip()
-        for key in dict.fromkeys(one for cell in together.split("|") for one in cell.split(";") if one):
+    for name, keys in (_groups() | fields).items():
+        for key in dict.fromkeys(joined(key) for key in keys if key):
             meant.setdefault(key, []).append(name)
-    return shown, meant
+    return meant
 
 
 def field_called(prefix: str, key: str) -> str | None:
@@ -63,7 +67,7 @@ def _called(prefix: str, key: str) -> str | None:
     for name in known:
         if name.startswith(prefix) and joined(name[len(prefix) :]).replace(".", "") == together:
             return name
-    meant = _keys()[1].get(together, [])
+    meant = _meant().get(together, [])
     inside = [name for name in meant if name.startswith(prefix)]
     ending = [name for name in FIELDS if joined(name.rpartition(".")[2]) == together]
     found: list[str] = [name for name in inside if name.count(".") == prefix.count(".")] or inside or ending or meant
@@ -78,7 +82,7 @@ def field_meant(prefix: str, key: str) -> str | None:
     >>> field_meant("cluster.", "stonit"), field_meant("cluster.", "colour")
     ('cluster.fencing_enabled', None)
     """
-    called = [one for one, names in _keys()[1].items() if any(name.startswith(prefix) for name in names)]
+    called = [one for one, names in _meant().items() if any(name.startswith(prefix) for name in names)]
     near = nearest(joined(key), called, 0.8)
     return field_called(prefix, near) if near else None
 
@@ -91,10 +95,5 @@ def label(field: str) -> str:
     """
     if field in TOPICS:
         return TOPICS[field].meaning
-    return _keys()[0].get(field) or field.rpartition(".")[2].replace("_", " ")
-
-
-def ways_to_call(field: str) -> tuple[str, ...]:
-    """Return other keys that mean a field, as the table writes them."""
-    line = next((line for _, name, line, _ in lines_joined("keys.yaml") if name == field), "")
-    return tuple(one.strip() for one in line.rpartition("|")[2].split(";") if one.strip())
+    written = FIELDS[field].label if field in FIELDS else _groups().get(field, ("",))[0]
+    return written or field.rpartition(".")[2].replace("_", " ")

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from functools import lru_cache
 
 from supportable.evidence.names.atoms import Atom, plain
 from supportable.evidence.names.index import Index
-from supportable.evidence.names.table import FOLDER
+from supportable.evidence.names.table import list_text, table
+from supportable.facts.vocabulary import per_catalogue
 
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 _LONG, _SWAPPED_ONLY = 5, 4
@@ -57,8 +57,9 @@ def slips_of(text: str) -> Iterator[str]:
         yield from (text + letter for letter in _LETTERS)
 
 
-@lru_cache(maxsize=1)
+@per_catalogue
 def _vocabulary() -> frozenset[str]:
     """Every word of the tables that is long enough to be mistyped."""
-    text = "".join(plain((FOLDER / file).read_text("utf-8")) for file in ("values.yaml", "words.yaml"))
+    names = (" ".join((name.field, name.value, *name.spellings)) for own in table().values() for name in own.values())
+    text = " ".join(map(plain, (*names, list_text("names/words.yaml"))))
     return frozenset(word for word in re.findall(r"[a-z]+", text) if len(word) >= _SWAPPED_ONLY)

@@ -53,7 +53,7 @@ def own_value(text: str, field: Field, names: Index) -> Own | None:
 def _own_name(together: str, field: Field, names: Index) -> Own | None:
     base = names.same.get(field.name, field.name)
     for sense in names.values.get(together, ()):
-        if sense[0] == base and (field.kind == "boolean" or sense[1] in (*field.values, "none")):
+        if sense[0] in (base, field.name) and (field.kind == "boolean" or sense[1] in (*field.values, "none")):
             return field.parse(sense[1]), {name: table_value(name, text) for name, text in names.also.get(sense, ()) if text[0] != SERIES}
     value = next((value for value in field.values if joined(value) == together), None)
     return None if value is None else (value, {})

@@ -1,8 +1,7 @@
-"""The tables of names that ship (`names/values.yaml`, `names/words.yaml`) -> what each value of a field is called.
+"""What each value of a field is called, from the packs' vocabularies; and the word lists that ship.
 
-In: nothing but the files. Out: the names of each value, and raw lines for whoever looks words up. What one would get wrong: the files are
-YAML of the plainest kind and are read line by line, because a YAML parser would take a good part of the time of a run; a test holds both
-readings against each other.
+Word lists are YAML of the plainest kind and are read line by line, because a YAML parser would take a good part of the time of a run. A
+test compares both readings.
 """
 
 from __future__ import annotations
@@ -13,11 +12,10 @@ from pathlib import Path
 
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
-from supportable.facts.vocabulary import ADDED, ON_ADDITION, SHIPPED
+from supportable.facts.vocabulary import ISSUER, ON_ADDITION, Name, all_names, per_catalogue
+from supportable.facts.vocabulary import SERIES as SERIES
 
-FOLDER = Path(__file__).parents[2] / "names"
-SERIES = "*"
-"""Ends the identifier, and stands in the names, of all releases of a series (`sles-*`)."""
+PACKAGE = Path(__file__).parents[2]
 
 
 class Names(NamedTuple):
@@ -27,9 +25,14 @@ class Names(NamedTuple):
     full: str
 
 
+def list_text(file: str) -> str:
+    """Return the text of a word list; `file` is its path in the package."""
+    return (PACKAGE / file).read_text("utf-8")
+
+
 def lines(file: str) -> Iterator[tuple[str, str, str]]:
-    """Yield group, key and value of each line of a table in which groups hold plain lines."""
-    return (one[:3] for one in _numbered(_text(file)))
+    """Yield group, key and value of each line of a word list."""
+    return (line[:3] for line in _numbered(list_text(file)))
 
 
 def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
@@ -37,66 +40,61 @@ def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
     # Imported here because names that are only printed are compared with nothing, and the command must start fast.
     from supportable.evidence.names.atoms import joined
 
-    text = _text(file)
+    text = list_text(file)
     together = joined(text).split("\n")
     for group, key, value, number in _numbered(text):
-        yield group, key, value, together[number].partition(":")[2] if key else ""
-
-
-def _text(file: str) -> str:
-    """Return a table; that of values with the lines that packs added."""
-    added = [name for vocabulary in (*SHIPPED, *ADDED) for name in vocabulary.names] if file == "values.yaml" else []
-    return (FOLDER / file).read_text("utf-8") + "".join(f"\n{name.field}:\n  {name.value}: {name.line}" for name in added)
+        yield group, key, value, together[number].partition(":")[2]
 
 
 def _numbered(text: str) -> Iterator[tuple[str, str, str, int]]:
     group = ""
     for number, line in enumerate(text.split("\n")):
+        if line.lstrip().startswith("#"):
+            continue
         if line.startswith("  "):
             key, _, value = line[2:].partition(": ")
             yield group, key.strip('"'), value, number
-        elif line and line[0] != "#":
-            group, _, value = line.partition(":")
-            if value:
-                yield group, "", value.strip(), number
+        elif line:
+            group = line.partition(":")[0]
 
 
-@lru_cache(maxsize=1)
-def table() -> Mapping[str, Mapping[str, str]]:
-    """Return the lines of `values.yaml`, by field and value; a field that has the names of another has its lines.
+@per_catalogue
+def table() -> Mapping[str, Mapping[str, Name]]:
+    """Return the names by field (or `issuer`) and by value or series. Another revision of a pack adds to the aliases.
 
-    >>> table()["nodes.os.release"]["ubuntu-*"].partition(" | ")[0]
+    >>> table()["nodes.os.release"]["ubuntu-*"].short
     'Ubuntu *'
     """
-    found: dict[str, dict[str, str]] = {}
-    for field, key, value in lines("values.yaml"):
-        if key:
-            found.setdefault(field, {}).setdefault(key, value)
-        else:
-            found[field] = found[value.removeprefix("= ")]
+    found: dict[str, dict[str, Name]] = {ISSUER: {}}
+    for name in all_names():
+        own = found.setdefault(name.field, {})
+        first = own.setdefault(name.value, name)
+        if first is not name:
+            own[name.value] = first._replace(aliases=tuple(dict.fromkeys((*first.aliases, *name.aliases))))
     return found
+
+
+def names_in(field: str) -> Mapping[str, Name]:
+    """Return the names of a field's values, those of the field that it is `like` included."""
+    like = FIELDS[field].like if field in FIELDS else ""
+    return {**table().get(like, {}), **table().get(field, {})} if like else table().get(field, {})
 
 
 @lru_cache(maxsize=1024)
 def names_of(field: str, value: str) -> Names:
-    """Return what a value is called: its own line, that of its series, or the identifier without hyphens.
+    """Return what a value is called: its own names, those of its series, or the identifier without hyphens.
 
     >>> names_of("nodes.os.release", "rhel-9").full
     'Red Hat Enterprise Linux 9'
     """
-    own = table().get(field, {})
+    own = names_in(field)
     if value in own:
-        return _named(own[value], "")
-    for key, line in own.items():
-        if key.endswith(SERIES) and value.startswith(key[:-1]):
-            return _named(line, value[len(key) - 1 :].replace("-", " ").replace("r2", "R2"))
+        return Names(own[value].short, own[value].full)
+    series = [key for key in own if key.endswith(SERIES) and value.startswith(key[:-1])]
+    if series:
+        return Names(*own[max(series, key=len)].of_release(value))
     plain = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value
     return Names(plain, plain)
 
 
-ON_ADDITION.extend((table.cache_clear, names_of.cache_clear))
-
-
-def _named(line: str, release: str) -> Names:
-    short, _, rest = line.replace(SERIES, release).partition(" | ")
-    return Names(short.strip(), rest.partition("|")[0].strip() or short.strip())
+ON_ADDITION.append(names_of.cache_clear)

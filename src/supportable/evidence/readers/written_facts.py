@@ -14,7 +14,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 from supportable.facts.versions import version_key
 
-NAMED_BY = "names/values.yaml"
+NAMED_BY = "the vocabulary of the packs"
 
 
 class Line(NamedTuple):

@@ -1,0 +1,4 @@
+issuer: {name: EDB, full_name: EnterpriseDB}
+
+synonyms:
+  EDB: [EnterpriseDB]

@@ -1,0 +1,93 @@
+fields:
+  workload.cluster_mode:
+    kind: name
+    meaning: "active-active: as many Exchange virtual servers as nodes or more; active-passive: fewer"
+    question: Is the cluster active/active or active/passive?
+    collect: {how: compare the cluster's Exchange virtual servers with its nodes, when: {workload.product: exchange-server}}
+    values:
+      - {id: active-active, name: active/active, aliases: [aktiv/aktiv, active-active]}
+      - {id: active-passive, name: active/passive, aliases: [aktiv/passiv, active/standby]}
+  workload.databases_per_storage_group:
+    kind: integer
+    meaning: databases in the fullest storage group
+    question: How many databases does the fullest storage group hold?
+    collect:
+      how: "Exchange Management Shell: `Get-MailboxDatabase | Group StorageGroup`"
+      platform: windows
+      when: {workload.product: exchange-server}
+  workload.database_copies:
+    kind: integer
+    meaning: copies of the database that has most copies
+    question: What is the highest number of copies that a database has?
+    collect:
+      how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus *`"
+      platform: windows
+      when: {workload.product: exchange-server}
+  workload.within_scaling_limits:
+    kind: boolean
+    meaning: whether an active-active cluster stays within the scaling limits that its vendor publishes
+    collect: compare the connected users and the load of each node with the limits in the vendor's own article
+  cluster.single_lan:
+    kind: boolean
+    meaning: whether the private and the public networks between the nodes each appear as one LAN without routing
+    question: Are all nodes in the same subnets, with no router between them?
+    collect: ask the network administrator; compare the subnets of the nodes
+  cluster.msdtc:
+    kind: name
+    meaning: how the Distributed Transaction Coordinator runs; `none` when it does not run on any node
+    question: How does the Distributed Transaction Coordinator (MSDTC) run?
+    collect: Cluster Administrator, or `cluster res`, and the services of the nodes
+    values: [in-default-group, in-other-group, not-clustered]
+  cluster.failback:
+    kind: boolean
+    meaning: whether groups return to their preferred node by themselves
+    collect: Cluster Administrator, group properties, Failback
+  cluster.used_only_by_dag:
+    kind: boolean
+    meaning: whether the cluster under the DAG serves nothing else
+    collect: {how: "`Get-ClusterGroup`", platform: windows}
+  cluster.dac_mode:
+    kind: boolean
+    meaning: whether Datacenter Activation Coordination mode is on
+    collect:
+      how: "Exchange Management Shell: `Get-DatabaseAvailabilityGroup`, DatacenterActivationMode"
+      platform: windows
+      when: {workload.product: exchange-server}
+  nodes.ad_site:
+    kind: text
+    meaning: the Active Directory site of the machine
+    collect: {how: "`nltest /dsgetsite`", platform: windows}
+  nodes.only_mailbox_role:
+    kind: boolean
+    meaning: whether the Mailbox role is the only Exchange role on the machine
+    collect:
+      how: "Exchange Management Shell: `Get-ExchangeServer` (ServerRole)"
+      platform: windows
+      when: {workload.product: exchange-server}
+  nodes.mounted_databases:
+    kind: integer
+    meaning: databases that the machine mounts, active and replaying copies together
+    question: How many databases does each server mount, passive copies included?
+    collect:
+      how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus -Server NAME`"
+      platform: windows
+      when: {workload.product: exchange-server}
+  nodes.workload_drive:
+    kind: text
+    meaning: the drive letter that holds the product's program files
+    collect:
+      how: "`Get-CimInstance Win32_Service` (PathName of an Exchange service)"
+      platform: windows
+      when: {workload.product: exchange-server}
+  nodes.workload_on_shared_drive:
+    kind: boolean
+    meaning: whether the product's program files lie on a disk of the cluster
+    collect: compare the drive letter with the disks of the cluster
+  nodes.fqdn_is_proxy_domain:
+    kind: boolean
+    meaning: whether the machine's full name equals the SMTP domain of a recipient policy
+    collect: compare the machine's full name with the recipient policies
+  nodes.front_end_server:
+    kind: boolean
+    meaning: whether the machine is configured as a front-end server
+    collect: {how: "Exchange System Manager, server properties, General", platform: windows, when: {workload.product: exchange-server}}

@@ -1,0 +1,110 @@
+fields:
+  workload.update_rollup:
+    kind: integer
+    meaning: the product's update rollup; `none` is 0
+    label: update rollup
+    keys: [RU, UR, rollup]
+    collect:
+      how: file version of `ExSetup.exe`; AdminDisplayVersion does not show a rollup
+      platform: windows
+      when: {workload.product: exchange-server}
+    none_is: 0
+  workload.fewest_database_copies:
+    kind: integer
+    meaning: copies of the database that has fewest copies
+    question: What is the lowest number of copies that a database has?
+    collect:
+      how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus *`"
+      platform: windows
+      when: {workload.product: exchange-server}
+  workload.databases_without_raid:
+    kind: boolean
+    meaning: whether databases lie on single disks without RAID (JBOD)
+    collect: ask the storage administrator
+  workload.copies_on_one_disk_type:
+    kind: boolean
+    meaning: whether all copies of each database lie on disks of one sector type (512, 512e or 4K)
+    collect: {how: "`Get-Disk` on every node (LogicalSectorSize, PhysicalSectorSize)", platform: windows}
+  directory.oldest_server_release:
+    kind: name
+    meaning: the oldest operating system among the writable domain controllers and global catalogs of the forest
+    collect: {how: "`Get-ADDomainController -Filter *` in every domain (OperatingSystem)", platform: windows}
+    like: nodes.os.release
+    from: windows-nt-4.0
+  directory.newest_server_release:
+    kind: name
+    meaning: the newest operating system among the writable domain controllers and global catalogs of the forest
+    collect: {how: "`Get-ADDomainController -Filter *` in every domain (OperatingSystem)", platform: windows}
+    like: nodes.os.release
+    from: windows-nt-4.0
+  directory.forest_functional_level:
+    kind: name
+    meaning: the functional level of the Active Directory forest, by the release of Windows it is named for
+    collect: {how: "`Get-ADForest` (ForestMode)", platform: windows}
+    like: nodes.os.release
+    from: windows-2000
+    feature: true
+  replication.replaces_native:
+    kind: boolean
+    meaning: whether a third-party replication solution does everything that continuous replication did and that its API turns off
+    collect: ask the maker of the replication
+  nodes.host_clustering:
+    kind: boolean
+    meaning: whether the hosts restart or move the virtual machine by themselves
+    question: Do the hosts restart or move the virtual machines by themselves?
+    collect: ask the hypervisor's administrator
+  nodes.host_other_applications:
+    kind: boolean
+    meaning: whether server applications, other than to manage it, run on the host itself
+    collect: ask the hypervisor's administrator
+  nodes.host_virtual_processors_percent:
+    kind: integer
+    meaning: virtual processors of all guests of the host, in per cent of its physical cores
+    question: How many virtual processors does a host carry, in per cent of its physical cores?
+    collect: ask the hypervisor's administrator
+  nodes.unified_messaging:
+    kind: boolean
+    meaning: whether the Unified Messaging role of Exchange is on the machine
+    collect:
+      how: "Exchange Management Shell: `Get-ExchangeServer` (ServerRole)"
+      platform: windows
+      when: {workload.product: exchange-server}
+  nodes.azure_premium_storage:
+    kind: boolean
+    meaning: whether all database and log volumes of an Azure virtual machine lie on Premium Storage; `none` for a machine that is not in Azure
+    collect: the Azure portal, disks of the virtual machine
+  nodes.data_deduplicated:
+    kind: boolean
+    meaning: whether Windows deduplicates volumes with live databases
+    collect: {how: "`Get-DedupVolume`", platform: windows}
+    feature: true
+  nodes.program_file_system:
+    kind: name
+    meaning: the file system that holds the product's program files
+    collect: {how: "`Get-Volume`", platform: windows}
+    like: workload.file_system
+    values: [ntfs, refs]
+  nodes.windows_management_framework_added:
+    kind: boolean
+    meaning: whether a Windows Management Framework was put over the PowerShell that came with Windows
+    collect: "`$PSVersionTable.PSVersion`, compared with the release of Windows"
+  nodes.credential_guard:
+    kind: boolean
+    meaning: whether Credential Guard runs
+    question: Is Credential Guard switched on (the default of Windows Server 2025, and not supported under Exchange)?
+    collect:
+      how: '`Get-CimInstance -Namespace root\Microsoft\Windows\DeviceGuard Win32_DeviceGuard` (SecurityServicesRunning)'
+      platform: windows
+    feature: true
+  nodes.dotnet:
+    kind: version
+    meaning: the .NET Framework version
+    collect: {how: 'registry value NET Framework Setup\NDP\v4\Full, Release', platform: windows}
+    feature: true
+  nodes.dotnet_461_hotfix:
+    kind: boolean
+    meaning: whether the hotfix that Exchange needs with .NET Framework 4.6.1 is installed
+    collect:
+      how: "`Get-HotFix`, compared with the Exchange team's announcement of June 2016"
+      platform: windows
+      when: {workload.product: exchange-server}

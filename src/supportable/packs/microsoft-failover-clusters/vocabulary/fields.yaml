@@ -1,0 +1,209 @@
+fields:
+  cluster.quorum:
+    kind: name
+    meaning: the quorum model
+    label: quorum
+    keys: [quorum model, quorum type, quorum mode, witness type, Quorum-Modell, Quorummodell]
+    collect: {how: "`Get-ClusterQuorum`; before 2008, Cluster Administrator, cluster properties", platform: windows}
+    values:
+      - {id: node-majority, name: node majority, aliases: [Node Majority, Knotenmehrheit, Majority Node Set, MNS]}
+      - id: node-and-file-share-majority
+        name: node and file share majority
+        aliases: [File Share Witness, Fileshare Witness, FSW, Node and FileShare Majority, Dateifreigabezeuge,
+          Knoten- und Dateifreigabemehrheit, file share]
+      - id: node-and-disk-majority
+        name: node and disk majority
+        aliases: [Disk Witness, Datenträgerzeuge, Knoten- und Datenträgermehrheit, Quorum Disk, witness disk]
+      - {id: disk-only, name: disk only, aliases: [No Majority Disk Only, Nur Datenträger]}
+  cluster.witness.in_domain:
+    kind: boolean
+    meaning: whether the device with the witness share belongs to a domain; a NAS or a router with a USB disk does not
+    question: Is the machine that holds the witness share joined to a domain?
+    collect: ask the administrator of the share
+  cluster.workgroup:
+    kind: boolean
+    meaning: whether the cluster was made without Active Directory, for nodes without a domain or of several
+    label: cluster without a domain
+    keys: [workgroup, workgroup cluster]
+    question: Is it a workgroup cluster, whose nodes are in no domain or in several?
+    collect: "`(Get-Cluster).AdministrativeAccessPoint` is `Dns`"
+  cluster.functional_level:
+    kind: name
+    meaning: the functional level of a Windows cluster, by the release of Windows it belongs to
+    question: Which functional level does the cluster have (`(Get-Cluster).ClusterFunctionalLevel`)?
+    collect: "`(Get-Cluster).ClusterFunctionalLevel`: 8 is 2012 R2, 9 is 2016, 10 is 2019, 11 is 2022, 12 is 2025"
+    like: nodes.os.release
+    from: windows-server-2012-r2
+  cluster.writable_domain_controller:
+    kind: boolean
+    meaning: whether every node can reach a writable domain controller
+    question: Can every node reach a writable domain controller?
+    collect: {how: "`nltest /dsgetdc:DOMAIN /writable` on every node", platform: windows}
+  cluster.components_certified:
+    kind: boolean
+    meaning: every hardware and software component holds the `Certified for Windows Server` logo of the release in use
+    question: Is all hardware and software certified for this release of Windows Server?
+    collect: look each component up in the Windows Server Catalog
+  cluster.validation:
+    kind: name
+    meaning: the result of the last complete validation run; `none` when none was made
+    label: validation
+    keys: [validated, cluster validation, validation result, Validierung, validation report, validation test]
+    question: Did the last cluster validation pass?
+    collect: {how: '`Test-Cluster`; reports are kept in `%SystemRoot%\Cluster\Reports`', platform: windows}
+    values:
+      - id: passed
+        name: passed
+        aliases: [bestanden, ok, success, successful, erfolgreich, erfolgreich bestanden, succeeded, pass, réussie]
+      - id: passed-with-warnings
+        name: passed with warnings
+        aliases: [mit Warnungen, warnings, with warnings, bestanden mit Warnungen, success with warnings, Warnung, warning]
+      - {id: cancelled, name: cancelled, aliases: [abgebrochen, canceled, aborted]}
+      - {id: failed, name: failed, aliases: [fehlgeschlagen, échouée, fail, nicht bestanden, fehler, error, errors]}
+    names:
+      none:
+        name: never validated
+        aliases: [never, nie, jamais, nunca, not validated, nicht validiert, no validation, keine Validierung, noch nie]
+  cluster.validated_on:
+    kind: date
+    meaning: the day of the last complete validation run
+    label: day of the validation
+    keys: [last validation, validation date, validated on, letzte Validierung]
+    collect: the date of the newest report in `%SystemRoot%\Cluster\Reports`
+  cluster.witness.on_dfs:
+    kind: boolean
+    meaning: whether the witness directory is a DFS share
+    label: witness on a DFS share
+    keys: [on DFS, DFS]
+    question: Does the witness share lie on DFS?
+    collect:
+      how: "Exchange Management Shell: `Get-DatabaseAvailabilityGroup`, WitnessDirectory"
+      platform: windows
+      when: {workload.product: exchange-server}
+  cluster.witness.same_forest:
+    kind: boolean
+    meaning: whether the witness server is in the Active Directory forest of the cluster
+    question: Is the witness server in the same Active Directory forest as the nodes?
+    collect: {how: "`Get-ADForest` on both", platform: windows}
+  cluster.witness.os.release:
+    kind: name
+    meaning: the operating system release of the witness server; `other` for a NAS, Linux or anything else but Windows
+    label: system of the witness server
+    keys: [witness OS, witness operating system, witness]
+    question: Which operating system does the witness server run?
+    collect: {how: "`Get-CimInstance Win32_OperatingSystem` on the witness", platform: windows}
+    like: nodes.os.release
+    from: windows-nt-4.0
+  cluster.shared_volumes:
+    kind: boolean
+    meaning: whether the workload's files lie on Cluster Shared Volumes
+    question: Do the files lie on Cluster Shared Volumes (CSV)?
+    collect: {how: "`Get-ClusterSharedVolume`", platform: windows}
+  cluster.mounted_volumes:
+    kind: boolean
+    meaning: whether clustered disks are mounted as folders of another volume
+    question: Are any cluster disks mounted as folders (mount points)?
+    collect: "`mountvol` on the node that owns the disks"
+    feature: true
+  cluster.storage_spaces:
+    kind: boolean
+    meaning: whether the cluster's disks come from Storage Spaces
+    question: Do the cluster's disks come from Storage Spaces?
+    collect: {how: "`Get-StoragePool` on a node", platform: windows}
+  cluster.storage_spaces_direct:
+    kind: boolean
+    meaning: whether the nodes pool their own drives by Storage Spaces Direct
+    label: Storage Spaces Direct
+    keys: [S2D, Storage Spaces Direct]
+    question: Does the cluster use Storage Spaces Direct?
+    collect: {how: "`Get-ClusterStorageSpacesDirect` (State)", platform: windows}
+  cluster.san_in_pool:
+    kind: boolean
+    meaning: whether disks of a SAN are among the drives that Storage Spaces Direct pools
+    question: Are disks of the SAN in the pool of Storage Spaces Direct?
+    collect: {how: "`Get-StoragePool -IsPrimordial $false | Get-PhysicalDisk` (BusType)", platform: windows}
+  hardware.catalog_listing:
+    kind: name
+    meaning: how the hardware is listed in the HCL, Windows Catalog or Windows Server Catalog; `none` when it is not listed
+    question: Is the hardware listed as a whole cluster in Microsoft's catalogue?
+    collect: look the complete system up in the catalogue (category Cluster), or ask the hardware vendor for the listing
+    values:
+      - {id: cluster-system, name: listed as a cluster system, aliases: [cluster]}
+      - {id: geo-cluster-system, name: listed as a geographically dispersed cluster system, aliases: [geo-cluster, geo cluster]}
+      - {id: components-only, name: only its components are listed, aliases: [components]}
+  hardware.catalog_checked_on:
+    kind: date
+    meaning: the day somebody looked the hardware up in the list
+    collect: ask who looked it up
+  nodes.os.recent_release:
+    kind: boolean
+    meaning: whether the installed release of Azure Local is at most six months old
+    question: Is the installed release of Azure Local at most six months old?
+  nodes.os.server_core:
+    kind: boolean
+    meaning: whether the installation is Server Core
+    label: Server Core
+    keys: [core, server core, core installation]
+    question: Is Windows installed as Server Core?
+    collect: {how: registry value InstallationType, platform: windows}
+  nodes.domain_role:
+    kind: name
+    meaning: the machine's role in its domain
+    label: role in the domain
+    keys: [role, domain role, AD role, Rolle, Domänenrolle, server role]
+    question: Are the nodes member servers or domain controllers?
+    collect: {how: "`Get-CimInstance Win32_ComputerSystem | Export-Clixml` (DomainRole)", platform: windows}
+    values:
+      - {id: member-server, name: member server, aliases: [member, Mitgliedsserver, Mitglied, domain member, Domänenmitglied, "3"]}
+      - id: domain-controller
+        name: domain controller
+        aliases: [DC, Domänencontroller, Domaincontroller, primary domain controller, backup domain controller,
+          additional domain controller, PDC, BDC, AD controller, Active Directory domain controller, "4", "5"]
+      - {id: read-only-domain-controller, name: read-only domain controller, aliases: [RODC, schreibgeschützter Domänencontroller]}
+      - id: stand-alone-server
+        name: stand-alone server
+        aliases: [standalone, workgroup, Arbeitsgruppe, eigenständiger Server, workgroup server, not in a domain, Alleinstehender Server,
+          "2"]
+  nodes.hypervisor_validated:
+    kind: boolean
+    meaning: whether the hypervisor is validated in Microsoft's Server Virtualization Validation Program, or its maker has a joint support relationship with Microsoft
+    question: Is the hypervisor validated by Microsoft (SVVP)?
+    collect: look the hypervisor up in the Windows Server Catalog, Server Virtualization
+  nodes.host_migration_supported:
+    kind: boolean
+    meaning: whether the hypervisor's maker supports moving virtual machines of this workload; `none` when they are not moved while they run
+    collect: ask the hypervisor's maker
+  nodes.data_compressed:
+    kind: boolean
+    meaning: whether database or log files are compressed by NTFS
+    collect: "`compact` in the folders of databases and logs"
+    feature: true
+  nodes.data_encrypted_by_efs:
+    kind: boolean
+    meaning: whether database or log files are encrypted by EFS
+    collect: "`cipher` in the folders of databases and logs"
+    feature: true
+  nodes.storage_foundation:
+    kind: boolean
+    meaning: whether VERITAS Storage Foundation or Volume Manager is installed
+    collect: the list of installed programs of the machine
+  nodes.cluster_disks:
+    kind: name
+    meaning: the kind of the disks that the cluster moves
+    question: Are the cluster's disks basic or dynamic?
+    collect: {how: "Disk Management, or `diskpart`, `list disk`", platform: windows}
+    values: [basic, dynamic]
+  nodes.replicated_by_hypervisor:
+    kind: boolean
+    meaning: whether Hyper-V Replica copies the virtual machine
+    collect: {how: "`Get-VMReplication` on the host", platform: windows}
+    feature: true
+  nodes.failover_clustering_installed:
+    kind: boolean
+    meaning: whether Windows' own cluster feature is installed
+    collect: {how: "`Get-WindowsFeature | Export-Clixml`", platform: windows}
+  changes.validated_by:
+    kind: name
+    meaning: the strongest validation run made after the change; `none` when none was made
+    collect: reports in `%SystemRoot%\Cluster\Reports`
+    values: [full-run, run-without-storage, run-on-one-lun]

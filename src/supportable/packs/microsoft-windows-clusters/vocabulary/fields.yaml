@@ -1,0 +1,30 @@
+fields:
+  workload.forefront_security:
+    kind: boolean
+    meaning: whether Forefront Security for Exchange Server runs with the workload
+    collect: the list of services or installed programs of a node
+  replication.write_order_assured:
+    kind: boolean
+    meaning: whether the maker of the replication has assured the customer that the order of writes is preserved
+    collect: ask the customer for the maker's statement
+  nodes.third_party_storage_software:
+    kind: boolean
+    meaning: whether another maker's backup, replication, mirroring or snapshot software works on the storage
+    collect: the list of installed programs of the machine
+  nodes.storage_drivers_signed:
+    kind: boolean
+    meaning: whether all drivers that this storage software installed are signed
+    collect: {how: "`driverquery /si`", platform: windows}
+  nodes.storage_qualified:
+    kind: boolean
+    meaning: whether the block storage carries Microsoft's logo for Windows
+    question: Does the storage carry Microsoft's logo for Windows?
+    collect: look the storage up in the Windows Server Catalog
+  nodes.third_party_cluster_parts:
+    kind: boolean
+    meaning: whether another maker's adapter teaming, storage or multipath driver, volume manager, antivirus, open-file agent or quota software runs on the machine
+    collect: the lists of drivers and installed programs of the machine
+  contracts.premier:
+    kind: boolean
+    meaning: whether the support contract is of Premier level
+    collect: ask the customer

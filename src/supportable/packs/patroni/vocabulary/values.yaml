@@ -1,0 +1,5 @@
+issuer: {name: the Patroni project}
+
+values:
+  cluster.service:
+    - {id: patroni, name: Patroni}

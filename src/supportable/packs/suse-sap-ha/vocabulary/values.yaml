@@ -1,0 +1,2 @@
+synonyms:
+  SLES for SAP: [SLES4SAP]

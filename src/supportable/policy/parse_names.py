@@ -1,0 +1,165 @@
+"""The issuer and the values of a vocabulary -> their identifiers, and what people call them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from supportable.facts.fields import FIELDS
+from supportable.facts.vocabulary import ISSUER, SERIES, Family, Name
+from supportable.files.yaml_checks import Problems, known_keys, near, place_of
+from supportable.files.yaml_nodes import Items, Scalar, Table
+from supportable.policy.parse_values import mapping_of, mappings_of, optional_text, text_of, texts_of
+
+RELEASE = "{release}"
+
+_ID = re.compile(r"[a-z0-9]+(?:[-._][a-z0-9]+)*")
+_RESERVED = ("none", "true", "false", "any", "null")
+_PRODUCT, _PRODUCT_RELEASE = "workload.product", "workload.release"
+_NAMING = ("name", "full_name", "aliases")
+_NUMBER_KEYS = {"minor_field": ("integer", SERIES), "version_field": ("version", SERIES * 2)}
+"""The keys that say which field takes a part of a written release number: the kind of that field, and the mark in `Name.implies`."""
+
+
+class Values(NamedTuple):
+    """One entry of `values`: what it adds, what that is called, and where it is written."""
+
+    family: Family
+    names: list[Name]
+    entry: Table
+
+
+def parse_issuer(file: Table, issuer: str, problems: Problems) -> list[Name]:
+    """Return the name of the pack's issuer, if the file gives one."""
+    named = mapping_of(file, "issuer", problems)
+    if named is None:
+        return []
+    known_keys(named, _NAMING, problems)
+    return [_name(ISSUER, issuer, named, problems)]
+
+
+def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
+    """Yield each entry of `values`."""
+    values = mapping_of(file, "values", problems) or Table([], file.place)
+    for key, _ in values.pairs:
+        if key.text not in FIELDS or FIELDS[key.text].kind != "name":
+            hint = near(key.text, FIELDS, "a new field lists its own `values` under `fields:`")
+            problems.say(f"`{key.text}` is no field that has named values", key.place, hint)
+            continue
+        for entry in entries_of(values, key.text, "id", problems):
+            yield (_value if entry.get("family") is None else _family)(key.text, entry, problems)
+
+
+def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Name]:
+    """Yield the names that the entry of a field gives to its own values, and to `none`, `true` and `false`."""
+    # What is wrong with the list itself was said when the field was read.
+    for value in entries_of(entry, "values", "id", Problems()):
+        known_keys(value, ("id", *_NAMING, "implies"), problems)
+        if len(value.pairs) > 1:
+            yield _name(field, optional_text(value, "id") or "", value, problems)
+    allowed = ("none", "true", "false") if FIELDS[field].kind == "boolean" else ("none",)
+    known_keys(mapping_of(entry, "names", Problems()) or Table([], entry.place), allowed, problems)
+    for key, named in mappings_of(entry, "names", problems):
+        known_keys(named, (*_NAMING, "implies"), problems)
+        yield _name(field, key.text, named, problems)
+
+
+def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[Table]:
+    """Return the mappings of a list. A plain text in it stands for a mapping that has it under the key `short`."""
+    node = table.get(key)
+    items = [] if node is None else node.items if isinstance(node, Items) else [node]
+    if any(isinstance(item, Items) for item in items):
+        problems.say(f"an entry of `{key}` is a text or a mapping", place_of(table, key))
+    written = (item for item in items if not isinstance(item, Items))
+    return [item if isinstance(item, Table) else Table([(Scalar(short, item.place), item)], item.place) for item in written]
+
+
+def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
+    """Return a text that must be fit to be a value."""
+    if text in _RESERVED or (text and not _ID.fullmatch(text)):
+        problems.say(
+            f"`{text}` is no identifier", place_of(entry, key), f"use small letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}"
+        )
+    return text
+
+
+def _value(field: str, entry: Table, problems: Problems) -> Values:
+    known_keys(entry, ("id", *_NAMING, "implies", "built_on"), problems)
+    value = identifier(text_of(entry, "id", problems), entry, "id", problems)
+    family = Family(field, value if FIELDS[field].ordered else "", (value,), optional_text(entry, "built_on") or "")
+    is_named = any(entry.get(key) is not None for key in (*_NAMING, "implies"))
+    return Values(family, [_name(field, value, entry, problems)] if is_named else [], entry)
+
+
+def _family(field: str, entry: Table, problems: Problems) -> Values:
+    """Return a series of releases, from the oldest on."""
+    known_keys(entry, ("family", "prefix", *_NAMING, "implies", *_NUMBER_KEYS, "releases"), problems)
+    family = identifier(text_of(entry, "family", problems), entry, "family", problems)
+    prefix = f"{family}-" if entry.get("prefix") is None else optional_text(entry, "prefix") or ""
+    releases = entries_of(entry, "releases", "release", problems)
+    patterns = [text for key in ("name", "full_name") if (text := optional_text(entry, key))]
+    is_named = all(RELEASE in text for text in patterns) if patterns else all(release.get("name") for release in releases)
+    if not releases or not is_named:
+        problems.say(
+            f"a family needs `releases`, and {RELEASE} in its name", entry.place, 'write `name: "Acme {release}", releases: ["7"]`'
+        )
+    series = _series(field, family, prefix, entry, problems) if patterns else None
+    values, names = [], []
+    for release in releases:
+        known_keys(release, ("release", "id", *_NAMING), problems)
+        key, before = ("release", prefix) if release.get("id") is None else ("id", "")
+        values.append(identifier(before + text_of(release, key, problems), release, key, problems))
+        if len(release.pairs) > 1:
+            names.append(_name(field, values[-1], release, problems, series))
+    return Values(Family(field, family if FIELDS[field].ordered else "", tuple(values)), [*names, *([series] if series else [])], entry)
+
+
+def _series(field: str, family: str, prefix: str, entry: Table, problems: Problems) -> Name:
+    named = _name(field, prefix + SERIES, entry, problems)
+    implies = [(_PRODUCT, family)] if field == _PRODUCT_RELEASE else []
+    for key, (kind, mark) in _NUMBER_KEYS.items():
+        target = optional_text(entry, key)
+        if target in FIELDS and FIELDS[target].kind == kind:
+            implies.append((target, mark))
+        elif target:
+            problems.say(f"`{target}` is no field of the kind `{kind}`", place_of(entry, key), near(target, FIELDS, "name such a field"))
+    return named._replace(
+        short=named.short.replace(RELEASE, SERIES),
+        full=named.full.replace(RELEASE, SERIES),
+        aliases=tuple(alias.replace(RELEASE, SERIES) for alias in named.aliases),
+        implies=(*implies, *named.implies),
+    )
+
+
+def _name(field: str, value: str, entry: Table, problems: Problems, series: Name | None = None) -> Name:
+    """Return the names in an entry. A release without a `name` has those of its series."""
+    if series is not None and entry.get("name") is None:
+        short, full = series.of_release(value)
+    else:
+        short = full = text_of(entry, "name", problems)
+    aliases = tuple(" ".join(alias.split()) for alias in texts_of(entry, "aliases", problems))
+    full = optional_text(entry, "full_name") or full
+    if any(sign in name for name in (short, full, *aliases) for sign in "|;*"):
+        problems.say("a name cannot contain `|`, `;` or `*`", entry.place, "write each other name as an item of `aliases`")
+    implied = mapping_of(entry, "implies", problems) or Table([], entry.place)
+    return Name(field, value, short, full, aliases, tuple((key.text, text_of(implied, key.text, problems)) for key, _ in implied.pairs))
+
+
+def check_references(field: str, entry: Table, problems: Problems) -> None:
+    """Report what the entry of a value refers to and no pack defines. Call it when the catalogue has the values of all packs."""
+    family, below = optional_text(entry, "family"), optional_text(entry, "built_on")
+    if family and field == _PRODUCT_RELEASE and family not in FIELDS[_PRODUCT].values:
+        problems.say(f"`{family}` is no product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")
+    if below and (below not in FIELDS[field].values or below == optional_text(entry, "id")):
+        hint = near(below, FIELDS[field].values, "`built_on` names another value of the same field")
+        problems.say(f"`{below}` is no other value of `{field}`", place_of(entry, "built_on"), hint)
+    implied = entry.get("implies")
+    for key, node in implied.pairs if isinstance(implied, Table) else ():
+        if key.text not in FIELDS:
+            problems.say(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "All fields: `supportable facts --fields`"))
+        elif isinstance(node, Scalar):
+            try:
+                FIELDS[key.text].parse(node.text)
+            except ValueError as error:
+                problems.say(str(error), node.place, near(node.text, FIELDS[key.text].values, "write the identifier of a value"))
