@@ -5,10 +5,11 @@ from __future__ import annotations
 import pytest
 
 from supportable.answer.parts import OPEN, Answer, Asked
-from supportable.ask.choices import FITTING, NOT_THERE, STATING, choices_for
-from supportable.ask.next_question import LEADING, questions_left
+from supportable.ask.choices import choices_for
+from supportable.ask.next_question import questions_left
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fields import FIELDS
+from supportable.policy.choices import asked_first, choices_of
 from supportable.verdict.judge import Judgement
 
 BESIDE = (
@@ -21,18 +22,19 @@ BESIDE = (
 
 def test_the_tables_name_fields_and_values_that_exist():
     """Each fact of a choice, and each value that fits somewhere, is one that its field takes."""
-    facts = [fact for lines in STATING.values() for _, choices in lines for one in choices for fact in one.facts.items()]
-    facts += [(field, value) for field, lines in FITTING.items() for _, values in lines for value in values]
+    entries = [entry for field in FIELDS for entry in choices_of(field)]
+    facts = [fact for entry in entries for option in entry.options for fact in option.facts.items()]
+    facts += [(entry.field, value) for entry in entries for value in entry.values]
 
     for field, value in facts:
         FIELDS[field].parse(str(value).lower())
-    assert set(NOT_THERE) <= set(FIELDS)
+    assert facts
 
 
 @pytest.mark.parametrize("field", sorted(FIELDS))
 def test_each_choice_states_something_of_its_own(field):
     """A question about any field reads each of its choices as the facts behind it, and no two are called the same."""
-    answers = {one: None for one, _, _ in LEADING if one != field}
+    answers = {entry.field: None for entry in asked_first() if entry.field != field}
     judgement = Judgement(deployment_of("a", {}), (), "2026-12-18", "2026-12-18")
     question = next(questions_left(Answer(OPEN, "", questions=(Asked("?", (field,), ""),)), judgement, answers))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from supportable.facts.deployment import assemble, derive
-from supportable.facts.derived import RULES
+from supportable.facts.derived import rules
 from supportable.facts.fact import ABSENT, Absent, Known, Observation, Source, Unknown
 from supportable.facts.fields import FIELDS
 
@@ -98,10 +98,10 @@ def test_what_is_only_usual_is_for_the_answer():
     assert value(answer, "nodes.workload_release") == "2019"
 
 
-@pytest.mark.parametrize("rule", RULES, ids=lambda rule: f"{rule.field}: {rule.why}")
+@pytest.mark.parametrize("rule", rules(), ids=lambda rule: f"{rule.field}: {rule.why}")
 def test_each_rule_gives_a_value_of_its_field(rule):
     """The table names fields and values that there are, and says why."""
-    for name, values in ((rule.field, (rule.value,)), *((test.field, test.values) for test in rule.when)):
+    for name, values in ((rule.field, (rule.value,)), *((field, getattr(test, "values", ())) for field, test in rule.when)):
         named = [one for one in values if isinstance(one, str)]
         assert FIELDS[name].kind != "name" or set(named) <= set(FIELDS[name].values)
     assert rule.why

@@ -7,15 +7,13 @@ from random import Random
 
 import pytest
 
-from supportable.answer.ordinary import ORDINARY
-from supportable.answer.suppose import ordinary_values
-from supportable.answer.usual import AS_REQUIRED
 from supportable.evidence.read import read_evidence
 from supportable.facts.dates import day_after
 from supportable.facts.fact import ABSENT
 from supportable.plan import make, text
 from supportable.plan.make import Request
 from supportable.plan.said import said_of
+from supportable.policy.defaults import AS_REQUIRED, defaults
 from supportable.policy.question import Question
 
 DAY = "2026-12-18"
@@ -117,9 +115,9 @@ def test_what_nobody_said_is_ordinary_after_a_plan(planned):
         for way in planned(seed).plan.ways:
             worked = {(step.field, owner) for step in way.steps for owner, _ in step.old}
             for slot in way.choice.keys() - worked:
-                entries = [entry for entry in ORDINARY if slot[0] in entry.values]
+                entries = [entry for entry in defaults() if slot[0] in entry.values]
                 as_required = any(entry.values[slot[0]] is AS_REQUIRED for entry in entries)
-                assert as_required or any(way.choice[slot] in ordinary_values(entry, slot[0]) for entry in entries), (drawn(seed), slot)
+                assert as_required or any(way.choice[slot] in entry.usual(slot[0]) for entry in entries), (drawn(seed), slot)
                 counted += 1
     assert counted
 

@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from supportable.answer.parts import Passage
-from supportable.answer.questions import NEEDED, Needed
-from supportable.answer.when import fits
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment
+from supportable.facts.scopes import fits
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, Pack, fields_in
 from supportable.policy.compile import TRUE, UNKNOWN
+from supportable.policy.required_questions import Needed, required_questions
 
 NAMING = (
     "cluster.service", "workload.product", "workload.release", "workload.topology", "nodes.os.release", "nodes.virtual", "nodes.hypervisor",
@@ -45,8 +45,8 @@ def needed_for(deployment: Deployment) -> list[Needed]:
     nodes = deployment.listing("nodes").items
     # Where nobody says which nodes may run an instance, all may.
     around = [{"workload.possible_owners": len(nodes), **deployment.values, **node.values} for node in nodes] or [deployment.values]
-    found = {one.id: one for one in reversed(NEEDED) if any(fits(one.when, known) for known in around)}
-    return [one for one in NEEDED if found.get(one.id) is one]
+    found = {one.id: one for one in reversed(required_questions()) if any(fits(one.when, known) for known in around)}
+    return [one for one in required_questions() if found.get(one.id) is one]
 
 
 def can_answer(needed: Needed, clause: Clause, pack: Pack) -> bool:
@@ -64,7 +64,7 @@ def can_answer(needed: Needed, clause: Clause, pack: Pack) -> bool:
 
 def is_life_cycle(pack: Pack) -> bool:
     """Whether a pack holds days on which support ends."""
-    return "life cycle" in pack.subject.casefold()
+    return pack.life_cycle
 
 
 def fields_required(clause: Clause, pack: Pack) -> list[str]:

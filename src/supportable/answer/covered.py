@@ -8,21 +8,21 @@ from supportable.answer.coverage import NAMING, Judged, answering, can_answer, c
 from supportable.answer.ends import last_day
 from supportable.answer.findings import matrices_of
 from supportable.answer.ground import Ground
-from supportable.answer.ordinary import ORDINARY
 from supportable.answer.parts import Assumed, Fine
-from supportable.answer.questions import DIFFERS, Needed
 from supportable.answer.sentences import Places, support_question
 from supportable.answer.settle import Settled, supposed_in
-from supportable.answer.suppose import ordinary_values
 from supportable.answer.topics import topic_results
 from supportable.answer.unreleased import unreleased
-from supportable.answer.when import Known, When, fits
 from supportable.evidence.names import issuer_name
+from supportable.facts.conditions import Condition, Is
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import Known, atoms_of, fits, is_family_test
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.compile import FALSE
+from supportable.policy.defaults import defaults
+from supportable.policy.required_questions import Needed, node_differences
 
 _NONE_IS_A_SETTING = ("cluster.scsi_bus_sharing",)
 """Of other fields `none` says that a thing is not used, which needs no document."""
@@ -79,10 +79,10 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
             put |= fields_of(needed)
         elif not answers:
             # A clause that can answer it waits for a fact: the question is open, and so is what raised it.
-            put |= set(needed.when)
+            put |= _raised_by(needed)
         else:
             # Who supports a hypervisor supports virtual machines.
-            put |= {name for name, value in needed.when.items() if value is True}
+            put |= {atom.field for atom in atoms_of(needed.when) if atom == Is(atom.field, (True,))}
         unsettled = tuple(one for one in unsettled if one not in speechless or _about_more(one, needed, known=ground.known))
         answered += [] if open_elsewhere or not answers else [one for one in speechless if one not in unsettled]
     not_covered += [(one, ()) for one in unreleased(strict)]
@@ -109,8 +109,7 @@ def _left_open(silent: Judged) -> tuple[str, list[str]]:
 
 def _about_more(silent: Judged, needed: Needed, *, known: Deployment) -> bool:
     """Whether a document is silent on how the system is built, as somebody said it, and the question is about something else."""
-    # What may run without a domain is listed by product.
-    about = {*fields_of(needed), *NAMING} - ({"workload.product"} if needed.id == "domain-role" else set())
+    about = {*fields_of(needed), *NAMING} - ({"workload.product"} if needed.by_product else set())
     stated = set(known.values).union(*(one.values for one in known.listing("nodes").items))
     return not stated.isdisjoint(set(fields_required(silent.clause, silent.pack)) - about)
 
@@ -148,7 +147,12 @@ def _known(field: str, deployment: Deployment) -> bool:
 
 def fields_of(needed: Needed) -> set[str]:
     """Return the fields that a question is about."""
-    return {*needed.when, *needed.requires, *needed.reads, *needed.requires_any, *needed.reads_any}
+    return {*_raised_by(needed), *needed.requires, *needed.reads, *needed.requires_any, *needed.reads_any}
+
+
+def _raised_by(needed: Needed) -> set[str]:
+    """Return the fields whose values raise a question; one that is asked for a whole family of releases is not about the release."""
+    return {atom.field for atom in atoms_of(needed.when) if not is_family_test(atom)}
 
 
 def _unusual(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]]]:
@@ -156,19 +160,19 @@ def _unusual(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]
     # What is ordinary for a whole cluster may depend on its nodes, too.
     around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
     unread = {field for values in around for field in values} - read
-    for entry in ORDINARY:
+    for entry in defaults():
         if unread.isdisjoint(entry.values):
             continue
         for field in entry.values:
             if field not in unread:
                 continue
-            usual = ordinary_values(entry, field)
+            usual = entry.usual(field)
             for values in around:
                 if usual and _is_unusual(field, values, usual=usual, when=entry.when):
                     yield support_question(field, values[field]), [field]
 
 
-def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: When) -> bool:
+def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Condition) -> bool:
     if values.get(field) is ABSENT and field in _NONE_IS_A_SETTING:
         return fits(when, {**values, field: True})
     return values.get(field, ABSENT) not in (ABSENT, *usual) and fits(when, values)
@@ -177,7 +181,7 @@ def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Whe
 def _different(known: Deployment, judged: Sequence[Judged]) -> Iterator[tuple[str, list[str]]]:
     """Yield in what the nodes are known to differ where no requirement compares them."""
     nodes = known.listing("nodes").items
-    for one in DIFFERS:
+    for one in node_differences():
         values = {node.values[one.field] for node in nodes if one.field in node.values}
         if len(values) > 1 and all(fits(one.when, node.values) for node in nodes) and not compares(one.field, judged):
-            yield one.say, [one.field]
+            yield one.text, [one.field]

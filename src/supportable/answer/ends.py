@@ -12,10 +12,10 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, fields_read
+from supportable.policy.products import release_fields
 from supportable.verdict.explain import Explainer, index_of
 
 NEVER = "9999-12-31"
-_RELEASES = ("nodes.hypervisor_version", "nodes.nutanix_aos_version", "nodes.os.release", "workload.release")
 
 
 class End(NamedTuple):
@@ -70,7 +70,9 @@ def what_ends(end: End, judged: Judged, deployment: Deployment) -> str | None:
     """Return which release leaves support at the end of a life cycle, `None` where the deployment names none."""
     # What a clause requires says most; some name the release only in what they apply to.
     reads = (fields_required(judged.clause, judged.pack), fields_read(judged.clause, judged.pack.matrices))
-    field = next((one for read in reads for one in _RELEASES if one in read), None)
+    products = {entry.field: entry.name for entry in release_fields()}
+    releases = ("nodes.hypervisor_version", *products, "nodes.os.release", "workload.release")
+    field = next((one for read in reads for one in releases if one in read), None)
     if field is None:
         return None
     values = deployment.values
@@ -82,6 +84,6 @@ def what_ends(end: End, judged: Judged, deployment: Deployment) -> str | None:
     name = names_of(field, [values[field]])[0]
     if field == "nodes.hypervisor_version" and "nodes.hypervisor" in values:
         name = f"{names_of('nodes.hypervisor', [values['nodes.hypervisor']])[0]} {name}"
-    if field == "nodes.nutanix_aos_version":
-        name = f"Nutanix AOS {name}"
+    if field in products:
+        name = f"{products[field]} {name}"
     return f"{name} leaves support"

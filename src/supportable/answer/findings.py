@@ -93,6 +93,12 @@ def problem_of(failure: Failure, looks: Looks) -> Problem:
     )
 
 
+def has_own_words(failure: Failure, looks: Looks) -> bool:
+    """Return whether a failure is described by the clause's `failed` sentence, rather than by quoting the rule."""
+    clause, pack = failure.judged.clause, failure.judged.pack
+    return bool(clause.failed and Places(pack.issuer, looks.deployment, *looks.of(failure.judged, _why_failed)).fill(clause.failed))
+
+
 def matter_of(clause: Clause, pack: Pack, deployment: Deployment) -> str:
     """Return what is the matter where a requirement fails: its own sentence for that, or the rule as not met."""
     return _matter(clause, Places(pack.issuer, deployment, *_why_failed(Judged(clause, pack, FAILED), Looks(deployment))))

@@ -7,14 +7,15 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from supportable.answer.coverage import Judged
 from supportable.answer.crowd import listings_with_few, with_few_nodes, with_usual
 from supportable.answer.looks import Memory
-from supportable.answer.questions import INVOLVED
-from supportable.answer.when import fits
 from supportable.evidence.waiver import Waiver
+from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
+from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, UNKNOWN, Compiled, Listings
 from supportable.policy.looked_for import LookedFor
+from supportable.policy.required_questions import involved_issuers
 from supportable.policy.topics import for_topics, is_about_topics, only_topics, topics_of
 from supportable.verdict.judge import Judgement
 from supportable.verdict.waivers import WaiverStatus, waive
@@ -96,10 +97,10 @@ def ground_by(
     """
     known, packs = with_usual(with_few_nodes(deployment)), for_topics(packs, deployment)
     around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
-    fitting = {issuer: [line for line in lines for one in around if fits(line, one)] for issuer, lines in INVOLVED.items()}
+    fitting = {issuer: [line for line in lines for one in around if fits(line, one)] for issuer, lines in involved_issuers().items()}
     asked = dict.fromkeys(one.pack.issuer for one in packs)
     involved = tuple(issuer for issuer in asked if fitting.get(issuer, issuer in applying))
-    makers = {issuer for issuer, lines in fitting.items() for line in lines if set(line) == {"nodes.os"}}
+    makers = {issuer for issuer, lines in fitting.items() for line in lines if _names_a_system(line)}
     heard = list(_on_topics([one for one in packs if one.pack.issuer not in involved], known)) if topics_of(known) else []
     opened = [one for issuer in involved for one in packs if one.pack.issuer == issuer and one.skipped is None]
     return Ground(
@@ -110,6 +111,11 @@ def ground_by(
         system_elsewhere=bool(makers) and makers.isdisjoint(asked),
         looked_for=tuple(sought for one in packs for sought in one.pack.looked_for),
     )
+
+
+def _names_a_system(condition: Condition) -> bool:
+    """Return whether a condition asks for a family of operating systems and nothing else."""
+    return is_family_test(condition) and all(atom.field == "nodes.os.release" for atom in atoms_of(condition))
 
 
 def _on_topics(packs: Sequence[Compiled], known: Deployment) -> Iterator[Compiled]:

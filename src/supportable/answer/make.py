@@ -13,7 +13,7 @@ from typing import Any
 from supportable.answer.coverage import Judged, is_life_cycle
 from supportable.answer.covered import Covered, covered
 from supportable.answer.ends import End, last_day, what_ends
-from supportable.answer.findings import Failure, matrices_of, matter_of, problem_of
+from supportable.answer.findings import Failure, has_own_words, matrices_of, matter_of, problem_of
 from supportable.answer.ground import Ground, ground_by, ground_of
 from supportable.answer.headline import headline
 from supportable.answer.hints import how_to_find
@@ -34,14 +34,12 @@ from supportable.answer.parts import (
     Understood,
 )
 from supportable.answer.precedence import with_precedence
-from supportable.answer.questions import IDENTITY, INVOLVED
+from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import day_in_words, question_of
 from supportable.answer.settle import Settled, resting_on, settle
 from supportable.answer.silence import with_silence
-from supportable.answer.suppose import ordinary_values
 from supportable.answer.unnamed import with_unnamed
 from supportable.answer.unreleased import only_announced, taken_for_released
-from supportable.answer.usual import AS_REQUIRED, AsRequired, Ordinary
 from supportable.answer.whatever import application_in_doubt, surely_failing
 from supportable.evidence.names import issuer_name
 from supportable.facts.conditions import Is, Order, Present, walk
@@ -49,6 +47,8 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, TRUE, Compiled
+from supportable.policy.defaults import AS_REQUIRED, Default
+from supportable.policy.required_questions import involved_issuers
 from supportable.verdict.judge import Judgement, judge
 
 QUESTIONS_MAX = 5
@@ -71,7 +71,7 @@ def brief_answer(deployment: Deployment, packs: Sequence[Compiled], *, as_of: st
 
     Verdicts are made by a user's own issuers alone.
     """
-    own = judge(deployment, [one for one in packs if one.pack.issuer not in INVOLVED])
+    own = judge(deployment, [one for one in packs if one.pack.issuer not in involved_issuers()])
     ground = ground_by(deployment, packs, applying={one.issuer for one in own if one.surely_applies})._replace(memory=memory)
     return _headed(_answer(ground, deployment, brief=True), ground, as_of)._replace(fine=())
 
@@ -101,7 +101,7 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     perhaps = [one for one in failed if not one.stands and not one.bought]
     bought = (*(_bought(one) for one in failed if one.bought), *_waived(ground, strict))
     looks = Looks(whole, ground.memory)
-    problems = (*_most_shared_first(_once(problem_of(one, looks) for one in standing)), *_once(problem_of(one, looks) for one in perhaps))
+    problems = (*_most_shared_first(standing, looks), *_once(problem_of(one, looks) for one in perhaps))
     if not standing and (others := other_systems(whole)):
         silent = tuple(f"Does anybody support this on {one}?" for one in others)
         return Answer(NOT_COVERED, "", findings=problems, fine=bought, not_covered=silent)
@@ -132,11 +132,13 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     return made._replace(status=OPEN if waiting or found.lacking else SUPPORTED)
 
 
-def _most_shared_first(problems: Sequence[Problem]) -> list[Problem]:
-    """Return the problems of each status with those first that most vendors name, in the order that they had."""
+def _most_shared_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:
+    """Return the problems of each status: first those with a sentence of their own, and among them those that most vendors name."""
+    own_words = {problem_of(failure, looks): has_own_words(failure, looks) for failure in failed}
+    problems = _once(own_words)
     shared = Counter(one.text for one in problems)
     order = {one: number for number, one in enumerate(dict.fromkeys(one.status for one in problems))}
-    return sorted(problems, key=lambda one: (order[one.status], one.text.startswith("Not met:"), -shared[one.text]))
+    return sorted(problems, key=lambda one: (order[one.status], not own_words[one], -shared[one.text]))
 
 
 def _once(problems: Iterable[Problem]) -> tuple[Problem, ...]:
@@ -208,10 +210,10 @@ def _assumed(ground: Ground, settled: Settled, strict: Sequence[Judged], answere
     entries = settled.supposed.entries
     # What a clause rests on comes first, then what would be covered by no document if it were otherwise.
     unread = {name for name, entry in entries.items() if entry.values[name] is not AS_REQUIRED and name not in answered}
-    together: dict[tuple[str, object], tuple[Ordinary, list[str]]] = {}
+    together: dict[tuple[str, object], tuple[Default, list[str]]] = {}
     for field, entry in sorted(entries.items(), key=lambda one: one[0] not in used):
         if field in used or field in unread:
-            together.setdefault((entry.say, _value(entry, field)), (entry, []))[1].append(field)
+            together.setdefault((entry.says, _value(entry, field)), (entry, []))[1].append(field)
     for (say, value), (entry, fields) in together.items():
         text = f"{say} (but for what was stated)" if _is_contradicted(entry, ground.known) else say
         yield Assumed(text=text, fields=tuple(fields), value=value, ask=bool(entry.question), why=entry.why, if_so=entry.if_so)  # type: ignore[arg-type]
@@ -226,20 +228,17 @@ def _assumed(ground: Ground, settled: Settled, strict: Sequence[Judged], answere
     yield from taken_for_released(strict, entries.keys() - used)
 
 
-def _is_contradicted(entry: Ordinary, known: Deployment) -> bool:
+def _is_contradicted(entry: Default, known: Deployment) -> bool:
     """Whether a known fact differs from a part of a saying, whose other parts are still supposed."""
-    if len(entry.values) == 1 or "but what is named" in entry.say:
+    if len(entry.values) == 1 or entry.admits_exceptions:
         return False
     around = (known.values, *(one.values for one in known.listing("nodes").items))
-    stated = ((ordinary_values(entry, name), values[name]) for values in around for name in entry.values if name in values)
+    stated = ((entry.usual(name), values[name]) for values in around for name in entry.values if name in values)
     return any(usual and type(value) is not int and value not in (ABSENT, *usual) for usual, value in stated)
 
 
-def _value(entry: Ordinary, field: str) -> Value | _Absent | None:
-    usual = entry.values[field]
-    if isinstance(usual, AsRequired):
-        return None
-    return usual[0] if isinstance(usual, tuple) else usual
+def _value(entry: Default, field: str) -> Value | _Absent | None:
+    return next(iter(entry.usual(field)), None)
 
 
 def _tells_what_was_bought(failure: Failure, known: Deployment) -> str:

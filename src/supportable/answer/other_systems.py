@@ -9,18 +9,9 @@ import re
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
+from supportable.policy.products import systems_without_policy
 
 SYSTEM = "nodes.os.release"
-
-_NAMES = {
-    "Rocky Linux": "rocky",
-    "AlmaLinux": "alma(?:linux)?",
-    "CentOS": "centos",
-    "Debian": "debian",
-    "Fedora": "fedora",
-    "openSUSE": "opensuse",
-    "Amazon Linux": "amazon linux|amzn",
-}
 
 
 def other_systems(deployment: Deployment) -> list[str]:
@@ -30,4 +21,8 @@ def other_systems(deployment: Deployment) -> list[str]:
         return []
     said = [one.reason for one in facts if isinstance(one, Unknown) and one.sources and not one.disputed]
     text = "\n".join({*said, *(one.words for one in deployment.words if not one.fields)})
-    return [name for name, words in _NAMES.items() if text and re.search(rf"(?i)\b(?:{words})(?![a-z])", text)]
+    return [system.name for system in systems_without_policy() if any(_has_word(text, word) for word in system.words)] if text else []
+
+
+def _has_word(text: str, word: str) -> bool:
+    return re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text) is not None

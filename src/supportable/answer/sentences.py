@@ -11,45 +11,11 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, written_question
 from supportable.policy.evaluate import Evaluation, Read
+from supportable.policy.required_questions import not_covered_text
 from supportable.policy.sayings import filled
 
 NAMES_MAX = 4
 """So many nodes are named; of more their number is given."""
-
-_SUPPORTED = {
-    "nodes.cloud": "Is this supported in {}?",
-    "nodes.os.architecture": "Is this supported on the processor architecture {}?",
-    "cluster.bonding_mode": "Is the bonding mode {} supported here?",
-    "cluster.quorum_devices": "Is a quorum device supported here?",
-    "cluster.round_trip_ms": "Is it supported with {} between the farthest nodes, there and back?",
-    "workload.cluster_mode": "Is it supported to run the cluster {}?",
-    "cluster.workgroup": "Is this supported in a workgroup cluster?",
-    "cluster.scsi_bus_sharing": 'Is it supported with SCSI bus sharing set to "{}"?',
-    "cluster.rolling_upgrade": "May this cluster be upgraded node by node?",
-    "workload.hana_scenario": "Is a {} SAP HANA supported here?",
-}
-"""Questions for values that are often not covered; any other is asked about by the meaning of its field."""
-
-_SUPPORTED_WITHOUT = {
-    "cluster.witness.in_domain": "May the witness share lie on a machine outside any domain?",
-    "cluster.witness.same_forest": "May the witness server be in another forest?",
-    "cluster.writable_domain_controller": "Is it supported without a writable domain controller in reach?",
-    "cluster.single_lan": "May the networks between the nodes be routed?",
-    "cluster.components_certified": "Is it supported on hardware that is not certified for this release?",
-    "cluster.within_hypervisor_limits": "Is it supported with more nodes than the hypervisor's vendor allows?",
-    "cluster.listed_by_hypervisor_vendor": "Is it supported although the hypervisor's vendor does not list this cluster software?",
-    "cluster.fencing_enabled": "Is it supported without fencing?",
-    "cluster.used_only_by_dag": "May the cluster under the DAG serve something else, too?",
-    "workload.own_group": "May several instances share one cluster group?",
-    "nodes.os.recent_release": "Is a release of Azure Local supported that is more than six months old?",
-    "nodes.hypervisor_validated": "Is it supported on a hypervisor that Microsoft has not validated (SVVP)?",
-    "nodes.listed_by_hypervisor_vendor": "Is it supported although the hypervisor's vendor does not list this guest system?",
-    "nodes.guest_listed": "Is it supported although the system's vendor does not list this hypervisor?",
-    "nodes.storage_drivers_signed": "Is it supported with storage drivers that are not signed?",
-    "nodes.storage_qualified": "Is it supported on storage without Microsoft's logo for Windows?",
-    "nodes.azure_premium_storage": "Is it supported in Azure without Premium Storage?",
-}
-"""Questions for facts that are false."""
 
 MONTHS = ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"]
 
@@ -166,10 +132,8 @@ def support_question(field: str, value: Value | _Absent) -> str:
     >>> support_question("cluster.sbd_devices", 4), support_question("nodes.dotnet", "4.8")
     ('Is it supported with 4 shared disks that SBD uses?', 'Is it supported with "4.8" as the .NET Framework version?')
     """
-    if value is False and field in _SUPPORTED_WITHOUT:
-        return _SUPPORTED_WITHOUT[field]
-    if field in _SUPPORTED:
-        return _SUPPORTED[field].format(name_of(field, value))
+    if (text := not_covered_text(field, value)) is not None:
+        return text.replace("{value}", name_of(field, value))
     meaning = _meaning(field)
     if isinstance(value, bool):
         stated = meaning.removeprefix("whether ")

@@ -10,14 +10,13 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 
 from supportable.answer.crowd import Crowd, like, with_usual
-from supportable.answer.ordinary import ORDINARY
-from supportable.answer.ordinary_for_sql_server import fewest_nodes
-from supportable.answer.usual import AsRequired, Ordinary, Usual
-from supportable.answer.when import fits
 from supportable.facts.deployment import Deployment, Item, Listing, Values, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Source, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.scopes import fits
 from supportable.facts.tuples import NamedTuple
+from supportable.facts.vocabulary import per_catalogue
+from supportable.policy.defaults import AsRequired, Default, Usual, defaults, fewest_nodes
 
 SUPPOSED = Source("(ordinary)")
 """The source of a fact that nobody gave."""
@@ -32,30 +31,36 @@ UNNAMED = "a node"
 def _fact(usual: Usual) -> Fact:
     if isinstance(usual, AsRequired):
         return REQUIRED
-    value = usual[0] if isinstance(usual, tuple) else usual
+    value = usual[0]
     return Absent((SUPPOSED,)) if value is ABSENT else Known(value, (SUPPOSED,))
 
 
-def _entries_about(names: Collection[str]) -> list[tuple[Ordinary, dict[str, Fact]]]:
-    return [(entry, own) for entry in ORDINARY if (own := {name: _fact(usual) for name, usual in entry.values.items() if name in names})]
+@per_catalogue
+def _defaults_about(listing: str | None) -> list[tuple[Default, dict[str, Fact]]]:
+    """Return the defaults with the facts that they assume of the items of a listing, or of the whole deployment."""
+    found = []
+    for entry in defaults():
+        own = {name: _fact(usual) for name, usual in entry.values.items() if name in FIELDS and FIELDS[name].listing == listing}
+        found += [(entry, own)] if own else []
+    return found
 
 
-_OF_THE_WHOLE = _entries_about({name for name, field in FIELDS.items() if field.listing is None})
-_OF_NODES = _entries_about({name for name, field in FIELDS.items() if field.listing == "nodes"})
-_OF_LISTINGS = _entries_about(LISTINGS)
+@per_catalogue
+def _empty_listings() -> list[tuple[Default, str]]:
+    return [(entry, name) for entry in defaults() for name in entry.values if name in LISTINGS]
 
 
 class Supposed(NamedTuple):
     """`entries` has, for each field that was filled anywhere, the entry that filled it; `nodes` whether the list of nodes was completed."""
 
     deployment: Deployment
-    entries: Mapping[str, Ordinary]
+    entries: Mapping[str, Default]
     nodes: bool
 
 
 def suppose(known: Deployment, withdrawn: Collection[str] = ()) -> Supposed:
     """Return the deployment with ordinary values for what nobody gave, `withdrawn` fields and listings left as they are."""
-    entries: dict[str, Ordinary] = {}
+    entries: dict[str, Default] = {}
     nodes, completed = _nodes(known.listing("nodes"), withdrawn, fewest=fewest_nodes(known.values))
     made: dict[tuple[tuple[str, object], ...], Item] = {}
     items = []
@@ -66,13 +71,13 @@ def suppose(known: Deployment, withdrawn: Collection[str] = ()) -> Supposed:
             made[alike] = _filled_node(node, known, withdrawn, entries)
         items.append(made[alike]._replace(name=node.name))
     facts = dict(known.facts)
-    _fill(facts, _OF_THE_WHOLE, around=[{**known.values, **node.values} for node in made.values()], withdrawn=withdrawn, entries=entries)
+    around = [{**known.values, **node.values} for node in made.values()]
+    _fill(facts, _defaults_about(None), around=around, withdrawn=withdrawn, entries=entries)
     listings = {**known.listings, "nodes": nodes._replace(items=like(nodes.items, items))}
-    for entry, names in _OF_LISTINGS:
-        for name in names:
-            if name not in listings and name not in withdrawn and fits(entry.when, known.values):
-                listings[name] = Listing(items=(), complete=True, reason="", sources=(SUPPOSED,))
-                entries.setdefault(name, entry)
+    for entry, name in _empty_listings():
+        if name not in listings and name not in withdrawn and fits(entry.when, known.values):
+            listings[name] = Listing(items=(), complete=True, reason="", sources=(SUPPOSED,))
+            entries.setdefault(name, entry)
     whole = deployment_of(known.name, facts, listings, known.unattributed)
     # A machine that is supposed to be physical has no hypervisor, either.
     return Supposed(with_usual(whole), entries, completed)
@@ -89,19 +94,19 @@ def _nodes(found: Listing, withdrawn: Collection[str], *, fewest: int) -> tuple[
     return Listing(items=items, complete=True, reason="", sources=(SUPPOSED,)), True
 
 
-def _filled_node(node: Item, known: Deployment, withdrawn: Collection[str], entries: dict[str, Ordinary]) -> Item:
+def _filled_node(node: Item, known: Deployment, withdrawn: Collection[str], entries: dict[str, Default]) -> Item:
     facts = dict(node.facts)
-    _fill(facts, _OF_NODES, around=[{**known.values, **node.values}], withdrawn=withdrawn, entries=entries)
+    _fill(facts, _defaults_about("nodes"), around=[{**known.values, **node.values}], withdrawn=withdrawn, entries=entries)
     return Item(node.name, facts, values_of(facts))
 
 
 def _fill(
     facts: dict[str, Fact],
-    table: Sequence[tuple[Ordinary, dict[str, Fact]]],
+    table: Sequence[tuple[Default, dict[str, Fact]]],
     *,
     around: Sequence[Values],
     withdrawn: Collection[str],
-    entries: dict[str, Ordinary],
+    entries: dict[str, Default],
 ) -> None:
     """Add the facts of the entries that fit what is `around` every node."""
     for entry, usual in table:
@@ -140,11 +145,3 @@ def _with(node: Item, name: str, fact: Fact) -> Item:
 def is_supposed(fact: Fact) -> bool:
     """Whether nobody gave this fact."""
     return fact is REQUIRED or fact.sources == (SUPPOSED,)
-
-
-def ordinary_values(entry: Ordinary, name: str) -> Sequence[Value | _Absent]:
-    """Return what is ordinary for a field; nothing where any value is that the documents accept."""
-    usual = entry.values[name]
-    if isinstance(usual, AsRequired):
-        return ()
-    return usual if isinstance(usual, tuple) else (usual,)

@@ -12,10 +12,10 @@ from supportable.answer.coverage import Judged
 from supportable.answer.ground import Ground
 from supportable.answer.parts import Assumed
 from supportable.answer.suppose import Supposed, put
-from supportable.answer.usual import AS_REQUIRED
 from supportable.facts.conditions import InMatrix, walk
 from supportable.policy.clauses import fields_read
 from supportable.policy.compile import TRUE, UNKNOWN
+from supportable.policy.defaults import AS_REQUIRED
 
 UPDATES_MAX = 50
 """Up to this number an update is looked for that is not out yet."""
@@ -69,7 +69,9 @@ def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Itera
         deployment = put(deployment, {field: latest})
         if entries[field].values[field] is not AS_REQUIRED:
             name = f"{short}{latest}" if latest else "no update"
-            entries[field] = entries[field]._replace(say=f"{name}, as of that day", values={field: latest}, if_so=f"{name} is installed")
+            entries[field] = entries[field]._replace(
+                says=f"{name}, as of that day", values={field: (latest,)}, if_so=f"{name} is installed"
+            )
     return supposed._replace(deployment=deployment, entries=entries)
 
 

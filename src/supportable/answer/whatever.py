@@ -1,4 +1,4 @@
-"""An application, release, topology or Windows that nobody named -> the requirements that fail whichever it is.
+"""An application, release, topology or operating system that nobody named -> the requirements that fail whichever it is.
 
 In: what an answer is made from. Out: clauses. Several clauses can say the same of different applications or releases, as that a witness
 lies on no DFS share; none of them surely applies, and yet one of them fails. What one would get wrong: the mildest of them is all that is
@@ -15,20 +15,18 @@ from supportable.answer.findings import Failure, failures, matter_of
 from supportable.answer.ground import Ground
 from supportable.answer.questions import Identity
 from supportable.answer.suppose import SUPPOSED
-from supportable.answer.when import family_of
 from supportable.facts.deployment import Deployment, Item, deployment_of, values_of
 from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import fits
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE
+from supportable.policy.products import candidates
 
-PRODUCT, RELEASE, TOPOLOGY, SYSTEM = "workload.product", "workload.release", "workload.topology", "nodes.os.release"
-APPLICATIONS = ("other", "sql-server", "exchange-server")
-"""Any application, and those that vendors write rules of their own for."""
+PRODUCT, RELEASE = "workload.product", "workload.release"
+ANY_APPLICATION = "other"
 
 _WHICH = "Which application runs on the cluster?"
-_OF_SQL_SERVER = ("availability-group", "failover-cluster-instance")
-_WINDOWS = next(one for one in FIELDS[SYSTEM].families if family_of(one[-1]) == "windows")
 
 
 def application_in_doubt(ground: Ground) -> list[Identity]:
@@ -38,7 +36,7 @@ def application_in_doubt(ground: Ground) -> list[Identity]:
         return []
     if fact.disputed:
         return [Identity(PRODUCT, _WHICH)]
-    usual = _supposing(ground, PRODUCT, APPLICATIONS[0])
+    usual = _supposing(ground, PRODUCT, ANY_APPLICATION)
     judged = usual.run(usual.known)
     standing = [one.judged for one in failures(usual.known, _failing(usual, judged), judged) if one.stands]
     matters = (matter_of(one.clause, one.pack, usual.known) for one in standing[:1])
@@ -59,13 +57,14 @@ def _beyond_the_known(ground: Ground) -> Sequence[Failure]:
     known = ground.known
     if PRODUCT not in known.values:
         return _whatever_runs(ground)
-    if RELEASE not in known.values and known.values[PRODUCT] in APPLICATIONS[1:]:
-        return _whichever(ground, RELEASE, product_releases(known))
-    if known.values.get("cluster.service") != "mscs":
-        return []
-    if TOPOLOGY not in known.values and known.values[PRODUCT] == "sql-server":
-        return _whichever(ground, TOPOLOGY, _OF_SQL_SERVER)
-    return [] if any(SYSTEM in one.values for one in known.listing("nodes").items) else _whichever(ground, SYSTEM, _WINDOWS)
+    stated = set(known.values).union(*(node.values for node in known.listing("nodes").items))
+    field = next((entry.field for entry in candidates() if entry.field not in stated and fits(entry.when, known.values)), None)
+    return [] if field is None else _whichever(ground, field, _candidates_for(field, known))
+
+
+def _candidates_for(field: str, known: Deployment) -> list[str]:
+    entries = (entry for entry in candidates() if entry.field == field and fits(entry.when, known.values))
+    return [value for entry in entries for values in (entry.values, *map(FIELDS[field].family, entry.families)) for value in values]
 
 
 def _failing(ground: Ground, judged: Sequence[Judged]) -> list[Judged]:
@@ -85,7 +84,7 @@ def _tried(ground: Ground, field: str, values: Sequence[str]) -> Iterator[list[F
 
 def _whatever_runs(ground: Ground) -> Sequence[Failure]:
     each = []
-    for failed in _tried(ground, PRODUCT, APPLICATIONS):
+    for failed in _tried(ground, PRODUCT, _candidates_for(PRODUCT, ground.known)):
         if not failed:
             return []
         each.append(failed)
@@ -119,9 +118,7 @@ def _worst(failed: Sequence[Failure]) -> Level:
 
 def product_releases(deployment: Deployment) -> tuple[str, ...]:
     """Return the releases of the product, oldest first."""
-    product = str(deployment.values.get(PRODUCT))
-    first = "2000" if product == "exchange-server" else f"{product}-"
-    return next((one for one in FIELDS[RELEASE].families if any(release.startswith(first) for release in one)), ())
+    return FIELDS[RELEASE].family(str(deployment.values.get(PRODUCT)))
 
 
 def with_fact(deployment: Deployment, field: str, value: str, *, source: Source) -> Deployment:

@@ -11,13 +11,9 @@ from collections.abc import Collection
 from supportable.answer.ground import ground_of
 from supportable.answer.make import answer_of
 from supportable.answer.minor_fixes import (
-    ALONE,
     BOUGHT,
-    CLAUSE,
     EDITION,
-    FOR_SAP,
     MINOR,
-    OFFERS,
     RELEASE,
     last_days,
     minor_of,
@@ -31,7 +27,11 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.policy.clauses import Pack
+from supportable.policy.products import minor_releases
 from supportable.verdict.judge import Judgement
+
+CLAUSE, ALONE, FOR_SAP = "rhel-roadmap.fixes", "standard", "update-services-for-sap"
+OFFERS = ("eus", FOR_SAP)
 
 
 def minor_was_asked(text: str, deployment: Deployment) -> bool:
@@ -53,11 +53,13 @@ def minor_release(judgement: Judgement) -> Answer | None:
     stated = {name: value for one in judgement.deployment.words for name, value in one.fields}
     if len(judgement.deployment.listing("nodes").items) > 1 and stated.get(BOUGHT) not in OFFERS:
         return None
-    pack = roadmap_of(ground_of(judgement))
-    found, number = answer_of(judgement), minor_of(stated)
+    minors = minor_releases("rhel")
+    assert minors is not None
+    pack = roadmap_of(ground_of(judgement), minors)
+    found, number = answer_of(judgement), minor_of(stated, minors)
     if pack is None or found.findings or found.not_understood:
         return None
-    days = last_days(pack, number)
+    days = last_days(pack, number, minors)
     bought = stated.get(BOUGHT, FOR_SAP if stated.get(EDITION) == "for-sap" else None)
     if not days or bought not in (None, ABSENT, *OFFERS):
         return None

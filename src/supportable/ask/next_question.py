@@ -13,25 +13,19 @@ from supportable.answer.coverage import fields_required
 from supportable.answer.hints import how_to_find
 from supportable.answer.parts import Answer, Asked
 from supportable.answer.questions import IDENTITY
-from supportable.answer.when import When, fits
-from supportable.ask.choices import STATING, Choice, choices_for
+from supportable.ask.choices import choices_for, has_options
 from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name, understand
 from supportable.evidence.names.telling import told_choices
 from supportable.evidence.plain_values import Answers
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, written_question
+from supportable.facts.scopes import fits
+from supportable.policy.choices import Choice, asked_first
 from supportable.policy.clauses import fields_in
 from supportable.verdict.judge import Judgement
 
 _IDENTITY = tuple(one.field for one in IDENTITY)
-_EXCHANGE: When = {"workload.product": "exchange-server"}
-LEADING: tuple[tuple[str, str, When], ...] = (
-    ("workload.product", "Which application runs on the cluster?", {}),
-    ("workload.release", "Which release of Exchange is it?", _EXCHANGE),
-    ("workload.topology", "How is Exchange made highly available?", _EXCHANGE),
-)
-"""What is asked before the system and the cluster software, and when: it settles them, or leaves fewer to choose from."""
 
 DONT_KNOW = ("", "?", "don't know", "dont know", "do not know", "unknown", "nobody knows", "weiß nicht")
 
@@ -91,7 +85,7 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
     known = {**deployment.values, **(nodes[0].values if nodes else {})}
     for asked in (*_leading(answer, known), *answer.questions):
         # What several facts are asked for together is asked one by one, and only those that somebody can say.
-        fields = [one for one in asked.fields if one in STATING or written_question(one)] if len(asked.fields) > 1 else asked.fields
+        fields = [one for one in asked.fields if has_options(one) or written_question(one)] if len(asked.fields) > 1 else asked.fields
         left = [one for one in fields if one not in answers and one not in known]
         if left:
             # What is known of the others stays, also where this one is answered by "nobody knows".
@@ -102,9 +96,7 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
 def _leading(answer: Answer, known: Mapping[str, Value | _Absent]) -> Iterator[Asked]:
     """Yield what is best asked before the system and the cluster software, which it narrows down or settles."""
     if answer.only_rule is None and any(one.fields[0] in _IDENTITY for one in answer.questions):
-        for field, text, when in LEADING:
-            if fits(when, known):
-                yield Asked(text, (field,), "")
+        yield from (Asked(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
 
 
 def rule_waiting_for(judgement: Judgement, field: str) -> str:
@@ -131,7 +123,7 @@ def rule_waiting_for(judgement: Judgement, field: str) -> str:
 
 
 def _question(asked: Asked, field: str, known: Mapping[str, Value | _Absent], judgement: Judgement) -> NextQuestion:
-    together = field in STATING
+    together = has_options(field)
     return NextQuestion(
         text=asked.text if together else written_question(field) or asked.text,
         field=field,

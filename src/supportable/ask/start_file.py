@@ -10,17 +10,17 @@ import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.answer.ordinary_for_sql_server import fewest_nodes
 from supportable.answer.parts import Asked
 from supportable.answer.questions import IDENTITY
 from supportable.ask.choices import choices_for
 from supportable.ask.next_question import questions_left
 from supportable.evidence.names import name_of, understand
 from supportable.facts.deployment import Deployment, Item, deployment_of, values_of
-from supportable.facts.derived import RULES, conclude
+from supportable.facts.derived import conclude, rules
 from supportable.facts.fact import ABSENT, ASKED, Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import printable
+from supportable.policy.defaults import fewest_nodes
 from supportable.verdict.judge import Judgement
 
 HEAD = """\
@@ -66,7 +66,7 @@ ALWAYS_WRITTEN = ("workload.product", "cluster.service")
 def _without_what_follows(deployment: Deployment) -> Deployment:
     """Return the deployment without facts that follow from the others: who reads the file gets them back. What people look for stays."""
     facts, nodes = dict(deployment.facts), [dict(one.facts) for one in deployment.listing("nodes").items]
-    for field in dict.fromkeys(one.field for one in RULES if not one.usual and one.field not in ALWAYS_WRITTEN):
+    for field in dict.fromkeys(one.field for one in rules() if not one.usual and one.field not in ALWAYS_WRITTEN):
         for own in nodes if FIELDS[field].listing is not None else [facts]:
             if field in own:
                 fact = own.pop(field)

@@ -11,7 +11,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from supportable.answer.coverage import Judged, can_answer, fields_required, is_life_cycle
 from supportable.answer.ground import Ground
 from supportable.answer.parts import NOT_COVERED, SUPPORTED, Answer, Fine
-from supportable.answer.questions import NEEDED
 from supportable.answer.sentences import joined
 from supportable.answer.settle import settle
 from supportable.answer.when import family_of
@@ -20,12 +19,13 @@ from supportable.facts.deployment import Deployment, Item, deployment_of, values
 from supportable.facts.fact import Known, Source
 from supportable.facts.fields import FIELDS
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN_BUT_HARMLESS, Compiled
+from supportable.policy.required_questions import required_questions
 
 _WHICH = re.compile(
     r"(?i)\b(?:which|what|welche[rsnm]?)(?:'s| is| are| the| supported| server)* "
     r"(?:versions?|releases?|OS|operating|Betriebssystem|platforms?|Windows|Linux|RHEL|Ubuntu|SLES|(?:MS ?)?SQL|Exchange|Oracle)"
 )
-_PRODUCT_ON_SYSTEM = next(one for one in NEEDED if one.id == "product-on-system")
+_PRODUCT_ON_SYSTEM = next(one for one in required_questions() if one.id == "product-on-system")
 _OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
 _ASKED = Source("(asked)")
 

@@ -12,8 +12,6 @@ from itertools import combinations, islice, product
 from math import prod
 from typing import NamedTuple
 
-from supportable.answer.questions import INVOLVED
-from supportable.answer.when import fits
 from supportable.authoring.possible_systems import OF_A_SYSTEM, is_possible
 from supportable.case.rehearsal import Gap, explore, support_gaps
 from supportable.case.rules import ACTS, VENDORS, Duty, State
@@ -21,10 +19,12 @@ from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.scopes import fits
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.clauses import Clause, Pack, fields_read
 from supportable.policy.compile import NOT_APPLICABLE, Compiled, compile_pack, listings_of
 from supportable.policy.compile import TRUE as APPLIES
+from supportable.policy.required_questions import involved_issuers
 from supportable.verdict.deciding import domains
 from supportable.verdict.judge import judge, outcome_of
 
@@ -188,7 +188,8 @@ class _World:
 
     def speaks(self, issuer: str, facts: Facts) -> bool:
         """Return whether something of an issuer is known to be in a deployment, and it says, or may say, anything about it."""
-        if issuer in INVOLVED and not any(fits(line, dict(facts)) for line in INVOLVED[issuer]):
+        involved = involved_issuers()
+        if issuer in involved and not any(fits(when, dict(facts)) for when in involved[issuer]):
             return False
         return any(verdict.applies for verdict in judge(witness_of(facts), [one for one in self.packs if one.pack.issuer == issuer]))
 

@@ -193,6 +193,7 @@ def _head(name: str, lives: Sequence[LifeCycle], retrieved: str, published: str 
 pack: {_written(name)}
 issuer: {lives[0].product.issuer}
 subject: {_written(f"Life cycle of {titles}, by {_whose(lives[0])}")}
+life_cycle: true
 revision: "{retrieved}"
 
 tiers:

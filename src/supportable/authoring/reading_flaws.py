@@ -10,18 +10,17 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.coverage import can_answer, is_life_cycle
-from supportable.answer.questions import NEEDED
-from supportable.answer.when import fits
 from supportable.authoring.flaws import Flaw
-from supportable.authoring.possible_systems import PRODUCT_OF
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Always, InMatrix, Is, Matrix, Order, Row, walk
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import Listed, Observation, Source, Value
 from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import fits
 from supportable.facts.truth import FALSE, TRUE, Truth
 from supportable.policy.clauses import Clause, Document, Pack, fields_read, matrices_read
 from supportable.policy.evaluate import evaluate
+from supportable.policy.required_questions import required_questions
 from supportable.policy.upkeep import Upkeep, kept_where
 
 _DAY = re.compile(r"\b\d{4}-\d{2}-\d{2}\b")
@@ -73,7 +72,7 @@ def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tu
 
 def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each table that answers for every release of a product though it names none."""
-    questions = {one.id: one for one in NEEDED if _RELEASE in one.requires}
+    questions = {one.id: one for one in required_questions() if _RELEASE in one.requires}
     telling = {(pack.issuer, product) for pack in packs for clause in _requirements(pack) for product in _telling(clause, pack)}
     for pack in packs:
         for clause in _requirements(pack):
@@ -91,7 +90,7 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
 
 def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each table of systems for a product without its releases, where nothing else tells them apart."""
-    (question,) = (one for one in NEEDED if set(one.requires) == {_RELEASE, _SYSTEM})
+    question = next(one for one in required_questions() if one.id == "product-on-system")
     every = [(clause, pack) for pack in packs for clause in _requirements(pack)]
     telling = [(clause, pack) for clause, pack in every if can_answer(question, clause, pack)]
     for clause, pack in every:
@@ -109,7 +108,7 @@ def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) 
 
 
 def _newest(product: Value) -> str:
-    return next(one for one in reversed(FIELDS[_RELEASE].values) if PRODUCT_OF[one] == product)
+    return FIELDS[_RELEASE].family(str(product))[-1]
 
 
 def _scope(clause: Clause, pack: Pack, made: Deployment) -> Truth:

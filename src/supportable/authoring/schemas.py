@@ -10,6 +10,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+from supportable.authoring.table_schemas import TABLE_SCHEMAS
 from supportable.facts.conditions import OPERATORS
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.policy.clauses import CASE_CONDITIONS, CONFIDENCES, KINDS, MODALITIES, PARTIES, STANCES, Level
@@ -58,7 +59,9 @@ def deployment_schema() -> Schema:
 
 def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
-    in_vocabulary = {"anyOf": [{"required": [key]} for key in ("issuer", "fields", "values", "topics", "synonyms", "platforms", "order")]}
+    in_vocabulary = {
+        "anyOf": [{"required": [key]} for key in ("issuer", "fields", "values", "topics", *TABLE_SCHEMAS, "synonyms", "platforms", "order")]
+    }
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     rest = {"if": {"required": ["parts"]}, "then": _topic_rules(), "else": rest}
     return {
@@ -191,6 +194,8 @@ def _test(field: Field) -> Schema:
     one_or_many = {"anyOf": [value, many]}
     operators: Schema = {"is": one_or_many, "is_not": one_or_many, "one_of": one_or_many, "none_of": one_or_many}
     operators |= dict.fromkeys(OPERATORS, value) if field.comparable else {}
+    families = {"enum": list(field.family_names)}
+    operators |= {"family": {"anyOf": [families, _list(families)]}} if field.family_names else {}
     operators["present"] = {"enum": [True, False, "true", "false"]}
     return {"anyOf": [value, many, _object(operators, minProperties=1)]}
 
@@ -226,6 +231,7 @@ def _head() -> Schema:
     document["procedure"] = {**_WORD, "description": "the headline for the support procedure that the document describes"}
     needed = ("id", "title", "address", "revision", "retrieved", "confidence")
     properties: Schema = {"pack": _WORD, "issuer": _WORD, "subject": _WORD, "revision": _WORD}
+    properties["life_cycle"] = {"type": "boolean", "description": "whether the clauses say when support ends"}
     meaning = {**_list(_object(means, ("party", "modality", "act"))), "description": "what the grade means for the parties of a case"}
     properties["tiers"] = {**_list(_object({**tier, "means": meaning}, tuple(tier))), "description": "best first"}
     properties["documents"] = _list(_object(document, needed))
@@ -250,6 +256,7 @@ def _vocabulary() -> Schema:
             "issuer": _object(named, ("name",)),
             "fields": {"type": "object", "additionalProperties": _object(field, ("kind", "meaning"))},
             "values": {"type": "object", "additionalProperties": _list({"anyOf": [value, series]})},
+            **TABLE_SCHEMAS,
             "synonyms": _mapping(_TEXTS),
             "platforms": _mapping({"type": "object"}),
             "listings": _mapping(_object(about, ("meaning",))),

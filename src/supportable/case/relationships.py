@@ -12,6 +12,7 @@ from supportable.case.rules import VENDORS
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known
 from supportable.pages.words import printable
+from supportable.policy.products import cluster_service
 from supportable.verdict.judge import Finding, Verdict
 
 
@@ -35,7 +36,7 @@ def vendors_in(deployment: Deployment) -> tuple[str, ...]:
     """Return the vendors whose product is known to be in a deployment."""
     found = []
     service = deployment.fact("cluster.service")
-    if isinstance(service, Known) and service.value != "mscs":
+    if isinstance(service, Known) and not cluster_service(service.value).built_in:
         found.append("cluster-vendor")
     if "hardware.vendor" in deployment.facts or "hardware.model" in deployment.facts:
         found.append("hardware-vendor")

@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, fact_of, item_key, values_of
-from supportable.facts.derived import RULES
+from supportable.facts.derived import rules
 from supportable.facts.fact import ASKED, Fact, Known, Observation, Source, Unknown
 
-_FOLLOWS = tuple(rule.why for rule in RULES)
 _UPDATES = ("workload.service_pack", "workload.cumulative_update", "workload.update_rollup")
 _OF_EACH = ("workload.release", *_UPDATES)
 _OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support")
@@ -60,10 +59,11 @@ def _facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
 
 
 def _stated(facts: Mapping[str, Fact]) -> dict[str, Fact]:
+    reasons = tuple(rule.why for rule in rules())
     return {
         name: fact
         for name, fact in facts.items()
-        if (fact.sources or not isinstance(fact, Unknown)) and not any((one.place or "").endswith(_FOLLOWS) for one in fact.sources)
+        if (fact.sources or not isinstance(fact, Unknown)) and not any((one.place or "").endswith(reasons) for one in fact.sources)
     }
 
 

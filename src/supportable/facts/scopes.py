@@ -22,6 +22,14 @@ def fits(condition: Condition, known: Known) -> bool:
     >>> fits(Not(Is("nodes.virtual", (True,))), {"nodes.virtual": False}), fits(Not(Is("nodes.virtual", (True,))), {})
     (True, False)
     """
+    # An answer asks this several hundred times, mostly of these two kinds.
+    if isinstance(condition, Is):
+        return known.get(condition.field) in condition.values
+    if isinstance(condition, All):
+        for part in condition.parts:  # noqa: SIM110 - a generator would double the cost
+            if not fits(part, known):
+                return False
+        return True
     return truth_for(condition, known) is TRUE
 
 
@@ -51,3 +59,12 @@ def atoms_of(condition: Condition) -> Iterator[Is | Order | Present]:
 def topic_test(topic: str) -> Condition:
     """Return "this topic is used"."""
     return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)
+
+
+def is_family_test(condition: Condition) -> bool:
+    """Return whether a condition asks only for the family of a release, as `{family: ...}` does."""
+    if isinstance(condition, Any):
+        return all(map(is_family_test, condition.parts))
+    if not isinstance(condition, Order) or condition.operator != "at_least":
+        return False
+    return any(family[0] == condition.bound for family in FIELDS[condition.field].families)

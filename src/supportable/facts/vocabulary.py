@@ -209,6 +209,12 @@ def all_names() -> list[Name]:
     return [name for vocabulary in (*SHIPPED, *ADDED) if vocabulary.names for name in loads(vocabulary.names)]
 
 
+@per_catalogue
+def ranked(key: str) -> tuple[Any, ...]:
+    """Return the entries of a table in which order matters, the lowest `rank` first; those of one pack and rank stay as written."""
+    return tuple(sorted(table(key), key=lambda entry: entry.rank))
+
+
 def owner_of(field: str, value: str | None = None) -> str | None:
     """Return the pack that defines a field or topic, or a value of a field."""
     for vocabulary in (*SHIPPED, *ADDED):

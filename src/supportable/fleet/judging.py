@@ -42,6 +42,7 @@ from supportable.policy.clauses import Pack
 from supportable.policy.compile import Compiled
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
+from supportable.policy.required_questions import involved_issuers
 from supportable.policy.topics import compiled_with_topics
 from supportable.policy.vocabularies import load_vocabularies
 from supportable.verdict.judge import Judgement
@@ -288,9 +289,8 @@ def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
 
 def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
     """Return the issuers, without those that ship for questions alone and require nothing: they give no cluster a level."""
-    from supportable.answer.questions import INVOLVED
-
-    found = {one.issuer for one in packs if INVOLVED.get(one.issuer) != () or any(each.kind == "requirement" for each in one.clauses)}
+    involved = involved_issuers()
+    found = {one.issuer for one in packs if involved.get(one.issuer) != () or any(each.kind == "requirement" for each in one.clauses)}
     return found or {one.issuer for one in packs}
 
 

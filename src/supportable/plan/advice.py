@@ -10,17 +10,18 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.parts import NOT_SUPPORTED, Answer
-from supportable.answer.when import Known, fits
 from supportable.facts.dates import day_after
+from supportable.facts.scopes import Known, fits
 from supportable.plan.after import After
 from supportable.plan.aim import Reached
 from supportable.plan.cost_model import Model, Price
 from supportable.plan.offers import Offer, offers_of
 from supportable.plan.phases import LARGE, TOPOLOGY, is_for_the_new, part_of, phases_of, slots_of
-from supportable.plan.procedures import RELEASE, SYSTEM, WITH_A_NEW_SYSTEM, Procedure, Setting, procedure_for
+from supportable.plan.procedures import RELEASE, SYSTEM, procedure_for
 from supportable.plan.search import Planner
 from supportable.plan.steps import Step, Way, way_of
 from supportable.plan.tidying import tidied
+from supportable.policy.procedures import Procedure, Setting, new_system_settings
 from supportable.verdict.deciding import FactRef
 
 JUDGED_MAX = 8
@@ -165,7 +166,7 @@ def _carried_out(steps: Sequence[Step], planner: Planner, *, way: Way, done: Seq
             each=each,
             procedure=how,
             beside=beside,
-            settings=tuple(one for one in WITH_A_NEW_SYSTEM if step.field == SYSTEM and fits(one.after, facts(step, steps))),
+            settings=tuple(one for one in new_system_settings() if step.field == SYSTEM and fits(one.after, facts(step, steps))),
         )
 
 
@@ -186,7 +187,7 @@ def _one_system(steps: Sequence[Step]) -> list[Step]:
 def _price(step: Step, how: Procedure | None, *, model: Model, beside: bool, takes_over: bool) -> tuple[Price, bool]:
     """Return what a step takes, and whether for each node; with the step that `takes_over`, users move to a new cluster."""
     price, each = step.price.each(max(1, len(step.items))), len(step.items) > 1
-    if how is not None and how.work:
+    if how is not None and how.work in model.work:
         own = model.work[how.work].price
         return own._replace(effort=own.effort * how.times), each or not (step.items or how.beside)
     if beside and not takes_over:

@@ -13,22 +13,24 @@ from supportable.answer.coverage import Judged
 from supportable.answer.crowd import Crowd
 from supportable.answer.findings import failures
 from supportable.answer.ground import Ground, ground_of
-from supportable.answer.ordinary import ORDINARY
 from supportable.answer.questions import IDENTITY
 from supportable.answer.settle import Settled, settle
-from supportable.answer.suppose import SUPPOSED, UNNAMED, is_supposed, ordinary_values
-from supportable.answer.usual import AS_REQUIRED, Ordinary
-from supportable.answer.when import fits
+from supportable.answer.suppose import SUPPOSED, UNNAMED, is_supposed
+from supportable.facts.conditions import All, Condition, conjuncts
 from supportable.facts.deployment import Deployment, Item, deployment_of
-from supportable.facts.derived import RULES, follows
+from supportable.facts.derived import follows, rules
 from supportable.facts.fact import Known, Value, _Absent
 from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import atoms_of, fits, is_family_test
+from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.cost_model import Model
 from supportable.plan.lasting import day_of
 from supportable.plan.latitude import Latitude
 from supportable.plan.procedures import SYSTEM
 from supportable.plan.search_space import Requirements
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, UNKNOWN, UNKNOWN_BUT_HARMLESS, listings_of
+from supportable.policy.defaults import AS_REQUIRED, Default, defaults
+from supportable.policy.products import cluster_service
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Judgement
 
@@ -84,14 +86,14 @@ def _doubted(known: Deployment, model: Model, certain: bool) -> Iterator[str]:
     Where fencing is switched off, nobody has needed a device.
     """
     around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
-    for entry in ORDINARY:
+    for entry in defaults():
         if not entry.question or any(usual is AS_REQUIRED for usual in entry.values.values()):
             continue
         if not any(fits(entry.when, values) for values in around):
             continue
         # Only what was switched says that somebody meant it: a number may have other reasons.
         switched = [(field, values[field]) for values in around for field in entry.values if isinstance(values.get(field), bool)]
-        odd = any(value not in ordinary_values(entry, field) for field, value in switched)
+        odd = any(value not in entry.usual(field) for field, value in switched)
         for field in entry.values if odd or certain else ():
             move = model.moves.get(field)
             if move is not None and move.work in SETTINGS:
@@ -169,11 +171,11 @@ def latitude_of(footing: Footing, ground: Requirements) -> Latitude:
 def _brought(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
     """Yield the unknown slots that a plan brings to what is ordinary, with that."""
     deployment = footing.deployment
-    for entry in ORDINARY:
+    for entry in defaults():
         for field in [one for one in entry.values if entry.question and one in footing.doubted]:
             for one in deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,):
                 if field not in one.facts and ground.reads(field) and fits(entry.when, {**deployment.values, **one.values}):
-                    yield (field, one.name if isinstance(one, Item) else None), tuple(ordinary_values(entry, field))
+                    yield (field, one.name if isinstance(one, Item) else None), entry.usual(field)
 
 
 RELEASES = ("workload.release", "nodes.os.release")
@@ -183,21 +185,19 @@ RELEASES = ("workload.release", "nodes.os.release")
 def _usual(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
     """Yield the slots that nobody gave and that are ordinary, now or after a change, each with all that is ordinary there."""
     deployment = footing.deployment
-    changing = RELEASES if deployment.values.get("cluster.service") in _SERVICES else (*RELEASES, "cluster.service")
-    entries: dict[str, list[Ordinary]] = {}
-    for entry in ORDINARY:
+    changing = RELEASES if cluster_service(deployment.values.get("cluster.service")).kept_by_plans else (*RELEASES, "cluster.service")
+    entries: dict[str, list[Default]] = {}
+    for entry in defaults():
         for field in entry.values:
             if field in FIELDS and ground.reads(field) and field not in footing.asked:
-                entries.setdefault(field, []).append(
-                    entry._replace(when={name: one for name, one in entry.when.items() if name not in changing})
-                )
+                entries.setdefault(field, []).append(entry._replace(when=_apart_from(changing, entry.when)))
     found: dict[object, tuple[Value | _Absent, ...]] = {}
     for field, of_field in entries.items():
         owners = deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,)
         for one in owners:
             slot, fact = (field, one.name if isinstance(one, Item) else None), one.facts.get(field)
             # What only follows changes with what it follows from, and by no work of its own.
-            if fact is not None and not is_supposed(fact) and not (field in _FOLLOWING and follows(field, fact)):
+            if fact is not None and not is_supposed(fact) and not (field in _following() and follows(field, fact)):
                 continue
             around = {**deployment.values, **one.values}
             fitting = tuple(entry for entry in of_field if fits(entry.when, around))
@@ -210,14 +210,20 @@ def _usual(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, tu
                 yield slot, found[key]
 
 
-_FOLLOWING = frozenset(rule.field for rule in RULES if any(test.field in (*RELEASES, "cluster.service") for test in rule.when))
-"""What may follow from a fact that plans change. A machine on a hypervisor stays virtual, however many clauses that would escape."""
+def _apart_from(changing: Collection[str], when: Condition) -> Condition:
+    """Return a condition without its tests of these fields. A plan stays within a family of releases, so such tests remain."""
+    kept = (part for part in conjuncts(when) if is_family_test(part) or all(atom.field not in changing for atom in atoms_of(part)))
+    return All(tuple(kept))
 
-_SERVICES = ("mscs", "pacemaker")
+
+@per_catalogue
+def _following() -> frozenset[str]:
+    """Return what may follow from a fact that plans change. A machine on a hypervisor stays virtual, whatever that would avoid."""
+    return frozenset(rule.field for rule in rules() if any(field in (*RELEASES, "cluster.service") for field, _ in rule.when))
 
 
-def _values(entry: Ordinary, field: str, ground: Requirements) -> Iterable[Value | _Absent]:
+def _values(entry: Default, field: str, ground: Requirements) -> Iterable[Value | _Absent]:
     """Return what an entry calls ordinary; where that is whatever the documents ask for, the values that they name."""
     if entry.values[field] is AS_REQUIRED:
         return [value for value in ground.values(field) if not ground.made_up(field, value)]
-    return ordinary_values(entry, field)
+    return entry.usual(field)

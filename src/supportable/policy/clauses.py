@@ -224,7 +224,7 @@ class NoRule(NamedTuple):
 
 
 class Pack(NamedTuple):
-    """The clauses of one issuer and subject. Tiers stand best first."""
+    """The clauses of one issuer and subject. Tiers stand best first. With `life_cycle` they say when support ends."""
 
     id: str
     issuer: str
@@ -240,6 +240,7 @@ class Pack(NamedTuple):
     set_aside: tuple[tuple[str, str], ...] = ()
     looked_for: tuple[LookedFor, ...] = ()
     topic_rules: tuple[TopicRule, ...] = ()
+    life_cycle: bool = False
 
     def tier(self, tier_id: str) -> Tier:
         return next(tier for tier in self.tiers if tier.id == tier_id)

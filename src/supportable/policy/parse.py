@@ -34,7 +34,7 @@ from supportable.policy.clauses import (
     YieldsTo,
 )
 from supportable.policy.parse_conditions import IF_EMPTY, parse_condition, parse_test
-from supportable.policy.parse_values import optional_text, tables_of, text_of, texts_of
+from supportable.policy.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
 from supportable.policy.sayings import PLACES, unknown_places
 
 WORDS_MAX = 12
@@ -45,7 +45,7 @@ def parse_pack(head: Node, clause_files: Iterable[Node], matrix_files: Iterable[
     if not isinstance(head, Table):
         problems.say("a pack file is a mapping", head.place, "start with `pack: NAME`")
         return None
-    known_keys(head, ("pack", "issuer", "subject", "revision", "tiers", "documents"), problems)
+    known_keys(head, ("pack", "issuer", "subject", "life_cycle", "revision", "tiers", "documents"), problems)
     tiers = tuple(_tier(entry, problems) for entry in tables_of(head, "tiers", problems))
     documents = tuple(_document(entry, problems) for entry in tables_of(head, "documents", problems))
     known_documents = {document.id: document for document in documents}
@@ -66,7 +66,15 @@ def parse_pack(head: Node, clause_files: Iterable[Node], matrix_files: Iterable[
         matrix_citations=citations,
         row_sentences=rows,
         no_rules=tuple(no_rules),
+        life_cycle=_is_life_cycle(head, problems),
     )
+
+
+def _is_life_cycle(head: Table, problems: Problems) -> bool:
+    if head.get("life_cycle") is None:
+        # Packs that were written before the key existed say so in their subject.
+        return "life cycle" in (optional_text(head, "subject") or "").casefold()
+    return flag_of(head, "life_cycle", problems)
 
 
 def _clause_file(file: Node, documents: dict[str, Document], clauses: list[Clause], no_rules: list[NoRule], problems: Problems) -> None:

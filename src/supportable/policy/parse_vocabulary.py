@@ -18,8 +18,21 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.pack_files import BASE, Files, is_vocabulary
+from supportable.policy.parse_choices import parse_choices
+from supportable.policy.parse_defaults import parse_defaults, parse_fewest_nodes
+from supportable.policy.parse_derived import parse_derived
 from supportable.policy.parse_fields import check_like, parse_field, parse_listings, parse_order, parse_topic
 from supportable.policy.parse_names import Values, check_references, entries_of, parse_issuer, parse_own_names, parse_values
+from supportable.policy.parse_procedures import parse_new_system_settings, parse_procedures
+from supportable.policy.parse_products import (
+    parse_candidates,
+    parse_cluster_services,
+    parse_impossible,
+    parse_minor_releases,
+    parse_other_systems,
+    parse_release_fields,
+)
+from supportable.policy.parse_questions import parse_ask_first, parse_involved, parse_node_differences, parse_not_covered, parse_questions
 from supportable.policy.parse_synonyms import parse_synonyms
 from supportable.policy.parse_values import mappings_of, optional_text
 from supportable.policy.parse_ways import parse_platforms, parse_ways
@@ -27,10 +40,26 @@ from supportable.policy.parse_ways import parse_platforms, parse_ways
 TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
     "platforms": parse_platforms,
     "synonyms": parse_synonyms,
+    "defaults": parse_defaults,
+    "fewest_nodes": parse_fewest_nodes,
+    "derived": parse_derived,
+    "questions": parse_questions,
+    "node_differences": parse_node_differences,
+    "not_covered": parse_not_covered,
+    "ask_first": parse_ask_first,
+    "choices": parse_choices,
+    "procedures": parse_procedures,
+    "new_system_settings": parse_new_system_settings,
+    "candidates": parse_candidates,
+    "cluster_services": parse_cluster_services,
+    "other_systems": parse_other_systems,
+    "release_fields": parse_release_fields,
+    "minor_releases": parse_minor_releases,
+    "impossible": parse_impossible,
 }
 """By its key in a vocabulary file, the parser of each table. It takes the whole file; `facts.vocabulary.table` gives the entries back."""
 
-KEYS = ("issuer", "fields", "values", "topics", *TABLES)
+KEYS = ("issuer", "fields", "values", "topics", "involved", *TABLES)
 BASE_KEYS = (*KEYS, "listings", "order")
 
 
@@ -167,6 +196,8 @@ def _platforms(packs: Sequence[_Written]) -> dict[str, Condition]:
 def _tables(pack: _Written, platforms: Mapping[str, Condition], problems: Problems) -> Iterator[tuple[str, bytes]]:
     if ways := [entry for file in pack.files for entry in parse_ways(file, platforms, problems)]:
         yield "collect", dumps(ways)
+    if involved := [entry for file in pack.files for entry in parse_involved(file, pack.issuer, problems)]:
+        yield "involved", dumps(involved)
     for key, parse in TABLES.items():
         if entries := [entry for file in pack.files for entry in parse(file, problems)]:
             yield key, dumps(entries)

@@ -107,7 +107,7 @@ def _looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
     if day and not is_day(day):
         problems.say(f"`{day}` is not a day", place_of(entry, "day"), "write year-month-day, for example 2026-01-31")
     if not isinstance(about, Table) or not about.pairs:
-        problems.say("`about` is a mapping of fields", place_of(entry, "about"), "write `about: {nodes.os.release: rhel-10}`")
+        problems.say("`about` is a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
     tests: list[tuple[str, Condition]] = []
     for key, node in about.pairs if isinstance(about, Table) else ():
         if key.text in FIELDS:

@@ -8,17 +8,17 @@ import pyarrow as pa
 import pytest
 
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, values_of
-from supportable.facts.derived import CLASHES, RULES
+from supportable.facts.derived import CLASHES, rules
 from supportable.facts.fact import Absent, Known
 from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import fits
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.derived import derived_schema, with_derived
 from supportable.fleet.rows import deployment_of_row, row_of
 
 TOUCHED = list(
     dict.fromkeys(
-        [name for rule in RULES for name in (rule.field, *(test.field for test in rule.when))]
-        + [test.field for clash in CLASHES for test in clash]
+        [name for rule in rules() for name in (rule.field, *dict(rule.when))] + [test.field for clash in CLASHES for test in clash]
     )
 )
 
@@ -27,7 +27,8 @@ def _facts(random: Random, listing: str | None):
     """Facts that rules read and make, most of them with a value that a rule names."""
     found = {}
     for name in (one for one in TOUCHED if FIELDS[one].listing == listing and random.random() < 0.45):
-        asked = [value for rule in RULES for test in rule.when if test.field == name for value in test.values if isinstance(value, str)]
+        tests = [test for rule in rules() for field, test in rule.when if field == name]
+        asked = [value for test in tests for value in FIELDS[name].values if fits(test, {name: value})]
         kind = FIELDS[name].kind
         values = {"boolean": [True, False], "integer": [0, 1], "version": ["2022"]}.get(kind) or [*asked[:3], *FIELDS[name].values]
         found[name] = Absent() if random.random() < 0.2 else Known(random.choice(values))

@@ -15,9 +15,11 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from numpy.typing import NDArray
 
-from supportable.facts.derived import CLASHES, RULES, Test
+from supportable.facts.conditions import Condition, Is, Present
+from supportable.facts.derived import CLASHES, Rule, rules, to_fixed_point
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import fits
 from supportable.fleet.engines.codes import flags_of
 from supportable.fleet.engines.topics import with_unused_topics
 from supportable.fleet.rows import absent_column
@@ -25,8 +27,11 @@ from supportable.fleet.rows import absent_column
 Flags = NDArray[np.bool_]
 _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
 _LISTING = "nodes"
-RESTS_ON = tuple(dict.fromkeys(name for rule in RULES for test in rule.when for name in (test.field, absent_column(test.field))))
-"""The columns from which something may follow."""
+
+
+def input_columns() -> set[str]:
+    """Return the columns from which something may follow."""
+    return {name for rule in rules() for field, _ in rule.when for name in (field, absent_column(field))}
 
 
 class _Facts:
@@ -35,7 +40,7 @@ class _Facts:
     def __init__(self, columns: dict[str, Any], rows: int) -> None:
         self.columns, self.rows = columns, rows
         self.changed = False
-        self._tested: dict[Test, Flags] = {}
+        self._tested: dict[tuple[str, Condition], Flags] = {}
         self._disputed: dict[str, Flags] = {}
 
     def has(self, field: str) -> bool:
@@ -48,26 +53,25 @@ class _Facts:
     def known(self, field: str) -> Flags:
         return _flags(self.columns[field].is_valid()) if field in self.columns else np.zeros(self.rows, np.bool_)
 
-    def test(self, test: Test) -> Flags:
-        """Return where a test holds."""
-        found = self._tested.get(test)
+    def test(self, field: str, test: Condition) -> Flags:
+        """Return where a condition on one field holds."""
+        found = self._tested.get((field, test))
         if found is None:
-            found = self._tested[test] = self._test(test)
+            found = self._tested[field, test] = self._test(field, test)
         return found
 
-    def _test(self, test: Test) -> Flags:
-        values = [value for value in test.values if value is not ABSENT]
-        found = self.absent(test.field) if ABSENT in test.values else np.zeros(self.rows, np.bool_)
-        column = self.columns.get(test.field)
-        if column is None or pa.types.is_null(column.type) or (test.values and not values):
+    def _test(self, field: str, test: Condition) -> Flags:
+        found = self.absent(field) if fits(test, {field: ABSENT}) else np.zeros(self.rows, np.bool_)
+        column = self.columns.get(field)
+        if column is None or pa.types.is_null(column.type):
             return found
-        if not values:
-            return found | self.known(test.field)
+        if isinstance(test, Present):
+            return self.known(field)
         if pa.types.is_dictionary(column.type):
-            named = _flags(pc.is_in(column.dictionary, value_set=pa.array(values, column.dictionary.type)))
+            named = _fitting(column.dictionary, field, test)
             places = column.indices.fill_null(0).to_numpy(zero_copy_only=False)
             return found | (_flags(column.is_valid()) & (named[places] if len(named) else found))
-        return found | _flags(pc.is_in(column, value_set=pa.array(values, column.type)))
+        return found | _fitting(column, field, test)
 
     def dispute(self, fields: Sequence[str], where: Flags) -> None:
         """Take back what contradicts itself: nothing is known of these fields there, and nothing follows for them."""
@@ -79,29 +83,38 @@ class _Facts:
                 self._put(absent_column(field), pa.array(self.absent(field) & ~where))
         self._forget(fields)
 
-    def add(self, field: str, value: Any, where: Flags) -> None:
-        """Give a field a value where `where` holds and nothing is known of it."""
+    def add(self, field: str, value: Any, where: Flags) -> bool:
+        """Give a field a value where `where` holds and nothing is known of it; return whether a cell or a column is new."""
+        is_new = not self.has(field)
         where = where & ~self.known(field) & ~self.absent(field) & ~self._disputed.get(field, np.zeros(self.rows, np.bool_))
         if value is ABSENT:
             if not where.any() and absent_column(field) in self.columns:
-                return
+                return False
             self._put(absent_column(field), pa.array(self.absent(field) | where))
         else:
             column = self.columns.get(field)
             if column is not None and not where.any() and not pa.types.is_dictionary(column.type) and not pa.types.is_null(column.type):
-                return
+                return False
             kind = _TYPES.get(FIELDS[field].kind, pa.string()) if column is None or pa.types.is_null(column.type) else column.type
             plain = kind.value_type if pa.types.is_dictionary(kind) else kind
             old = pa.nulls(self.rows, plain) if column is None else column.cast(plain)
             self._put(field, pc.if_else(pa.array(where), pa.scalar(value, plain), old))
         self._forget((field,))
+        return is_new or bool(where.any())
 
     def _put(self, name: str, column: Any) -> None:
         self.columns[name], self.changed = column, True
 
     def _forget(self, fields: Sequence[str]) -> None:
-        for test in [one for one in self._tested if one.field in fields]:
-            del self._tested[test]
+        for key in [key for key in self._tested if key[0] in fields]:
+            del self._tested[key]
+
+
+def _fitting(column: Any, field: str, test: Condition) -> Flags:
+    """Return which cells of a plain column have a value that meets a condition."""
+    tried = test.values if isinstance(test, Is) else pc.unique(column).drop_null().to_pylist()
+    values = [value for value in tried if value is not ABSENT and fits(test, {field: value})]
+    return _flags(pc.is_in(column, value_set=pa.array(values, column.type)))
 
 
 def _flags(array: Any) -> Flags:
@@ -123,22 +136,12 @@ def with_derived(batch: Any) -> Any:
     if items is not None:
         for one, other in CLASHES:
             if items.has(one.field) and items.has(other.field):
-                where = items.test(one) & items.test(other)
+                where = items.test(one.field, one) & items.test(other.field, other)
                 if where.any():
                     items.dispute((one.field, other.field), where)
-    for rule in RULES:
-        if rule.usual:
-            continue
-        target = whole if FIELDS[rule.field].listing is None else items
-        sides = [whole if FIELDS[test.field].listing is None else items for test in rule.when]
-        if target is None or not all(side is not None and side.has(test.field) for side, test in zip(sides, rule.when, strict=True)):
-            continue
-        held = [
-            side.test(test) if side is target else _of_some_item(side.test(test), offsets)
-            for side, test in zip(sides, rule.when, strict=True)
-            if side is not None
-        ]
-        target.add(rule.field, rule.value, reduce(np.logical_and, held))
+    tested = {field for rule in rules() for field, _ in rule.when}
+    present = {field for field in tested if (side := items if FIELDS[field].listing else whole) is not None and side.has(field)}
+    to_fixed_point(lambda rule: _apply(rule, whole, items, offsets), present)
     if listed is not None and items is not None and items.changed:
         struct = pa.StructArray.from_arrays([_array(one) for one in items.columns.values()], names=list(items.columns))
         nothing = pa.array(~_flags(listed.is_valid()))
@@ -146,6 +149,18 @@ def with_derived(batch: Any) -> Any:
     if not whole.changed and (items is None or not items.changed):
         return batch
     return pa.RecordBatch.from_arrays([_array(one) for one in whole.columns.values()], names=list(whole.columns))
+
+
+def _apply(rule: Rule, whole: _Facts, items: _Facts | None, offsets: NDArray[np.int64]) -> bool:
+    target = items if FIELDS[rule.field].listing else whole
+    if target is None:
+        return False
+    held = []
+    for field, test in rule.when:
+        side = items if items is not None and FIELDS[field].listing else whole
+        flags = side.test(field, test)
+        held.append(flags if side is target else np.repeat(flags, np.diff(offsets)) if side is whole else _of_some_item(flags, offsets))
+    return target.add(rule.field, rule.value, reduce(np.logical_and, held))
 
 
 def derived_schema(schema: Any) -> Any:

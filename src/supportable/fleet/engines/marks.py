@@ -12,13 +12,14 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from supportable.answer.ordinary import ORDINARY
-from supportable.answer.questions import DIFFERS
 from supportable.facts.conditions import Any as AnyOf
 from supportable.facts.conditions import Same, walk
 from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.scopes import atoms_of
 from supportable.fleet.rows import DOUBTS, absent_column, complete_column, fields_bought
 from supportable.policy.clauses import Pack, fields_in
+from supportable.policy.defaults import defaults
+from supportable.policy.required_questions import node_differences
 from supportable.policy.topics import with_topics
 
 
@@ -28,8 +29,8 @@ class Marking:
     def __init__(self, packs: Sequence[Pack], topics: Collection[str] = ()) -> None:
         packs = [with_topics(pack, topics) for pack in packs]
         exact = {name for name, field in FIELDS.items() if field.kind in ("name", "boolean")}
-        exact |= {name for entry in ORDINARY for name in entry.when} | fields_bought(packs)
-        counted = {name for entry in ORDINARY for name in entry.values} | {one.field for one in DIFFERS}
+        exact |= {atom.field for entry in defaults() for atom in atoms_of(entry.when)} | fields_bought(packs)
+        counted = {name for entry in defaults() for name in entry.values} | {one.field for one in node_differences()}
         compared: set[str] = set()
         for pack in packs:
             for clause in pack.clauses:

@@ -19,7 +19,7 @@ from supportable.errors import EngineError, Place, UsageError
 from supportable.fleet.engines import not_installed
 from supportable.fleet.engines.arrow import columns_of, schema_of
 from supportable.fleet.engines.counts import ALIKE, COUNTS, counts_of, take_counts
-from supportable.fleet.engines.derived import RESTS_ON, derived_schema, with_derived
+from supportable.fleet.engines.derived import derived_schema, input_columns, with_derived
 from supportable.fleet.engines.issuers import ROWS, Counted, IssuerJudge
 from supportable.fleet.engines.patterns import PATTERNS_AT_MOST, Slots
 from supportable.fleet.engines.spark_session import explain_errors
@@ -126,7 +126,12 @@ def _mapped(
     with explain_errors(place):
         found = to_arrow_schema(frame.schema)
         columns_of(found, place)
-        read = {KEY, *schema_of([one.joined.pack for one in judges]).names, *RESTS_ON, *(name for one in judges for name in one.groups)}
+        read = {
+            KEY,
+            *schema_of([one.joined.pack for one in judges]).names,
+            *input_columns(),
+            *(name for one in judges for name in one.groups),
+        }
         names = [name for name in found.names if name in read or (name == DOUBTS and topics_among(read))]
         for name, value in _SETTINGS.items():
             session.conf.set(name, value)

@@ -2,6 +2,7 @@
 pack: broadcom-vsphere-lifecycle
 issuer: broadcom
 subject: Life cycle of VMware vSphere (ESXi), by the community data of endoflife.date
+life_cycle: true
 revision: "2026-12-18"
 
 tiers:

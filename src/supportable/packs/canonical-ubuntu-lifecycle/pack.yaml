@@ -3,6 +3,7 @@
 pack: "canonical-ubuntu-lifecycle"
 issuer: canonical
 subject: "Life cycle of Ubuntu, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

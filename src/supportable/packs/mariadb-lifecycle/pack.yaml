@@ -3,6 +3,7 @@
 pack: "mariadb-lifecycle"
 issuer: mariadb
 subject: "Life cycle of MariaDB, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

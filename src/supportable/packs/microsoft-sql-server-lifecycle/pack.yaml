@@ -3,6 +3,7 @@
 pack: "microsoft-sql-server-lifecycle"
 issuer: microsoft
 subject: "Life cycle of Microsoft SQL Server, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

@@ -2,6 +2,7 @@
 pack: nutanix-aos-lifecycle
 issuer: nutanix
 subject: Life cycle of Nutanix AOS, by the community data of endoflife.date
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

@@ -3,6 +3,7 @@
 pack: "oracle-lifecycle"
 issuer: oracle
 subject: "Life cycle of Oracle Linux, Oracle Database, MySQL, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

@@ -3,6 +3,7 @@
 pack: "postgresql-lifecycle"
 issuer: postgresql
 subject: "Life cycle of PostgreSQL, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

@@ -3,6 +3,7 @@
 pack: "red-hat-rhel-lifecycle"
 issuer: red-hat
 subject: "Life cycle of Red Hat Enterprise Linux, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

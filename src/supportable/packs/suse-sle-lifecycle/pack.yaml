@@ -3,6 +3,7 @@
 pack: "suse-sle-lifecycle"
 issuer: suse
 subject: "Life cycle of SUSE Linux Enterprise Server, by the community data of endoflife.date"
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

@@ -1,6 +1,7 @@
 pack: xcp-ng-lifecycle
 issuer: xcp-ng
 subject: Life cycle of XCP-ng
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:

@@ -1,0 +1,45 @@
+"""The JSON schemas of the tables in a vocabulary, by their keys."""
+
+from __future__ import annotations
+
+from typing import Any
+
+_TEXT = {"type": ["string", "number", "boolean"], "minLength": 1}
+_TEXTS = {"anyOf": [_TEXT, {"type": "array", "items": _TEXT}]}
+_FLAG = {"type": "boolean"}
+_NUMBER = {"type": "integer", "minimum": 0}
+_FACTS = {"type": "object", "minProperties": 1}
+_CONDITION = {"$ref": "#/$defs/condition"}
+
+
+def _entries(required: str, texts: str = "", lists: str = "", flags: str = "", **more: object) -> dict[str, Any]:
+    """Return a list of mappings. The first four arguments are keys, separated by spaces; a required key is a text unless `more` has it."""
+    kinds = ((f"{required} {texts}", _TEXT), (lists, _TEXTS), (flags, _FLAG))
+    properties = {key: kind for keys, kind in kinds for key in keys.split()} | more
+    entry = {"type": "object", "additionalProperties": False, "properties": properties, "required": required.split()}
+    return {"type": "array", "items": entry}
+
+
+_RANKED: dict[str, Any] = {"when": _CONDITION, "rank": _NUMBER}
+
+TABLE_SCHEMAS: dict[str, Any] = {
+    "involved": _CONDITION,
+    "defaults": _entries("says assume why source", "question if_so", flags="admits_exceptions", assume=_FACTS, **_RANKED),
+    "fewest_nodes": _entries("nodes", "one_for_each", nodes=_NUMBER, when=_CONDITION),
+    "derived": _entries("when then why", flags="usual", then=_FACTS, **_RANKED),
+    "questions": _entries("id text why", "fine ends", "requires requires_any reads reads_any", "life_cycle system by_product", **_RANKED),
+    "node_differences": _entries("field text", **_RANKED),
+    "not_covered": _entries("field text", "value"),
+    "ask_first": _entries("field text", **_RANKED),
+    "choices": _entries("field", "none", "values families", options=_entries("text facts", facts=_FACTS), **_RANKED),
+    "procedures": _entries(
+        "field how source", "title order work", flags="beside next_only", before=_CONDITION, after=_CONDITION, times=_NUMBER, rank=_NUMBER
+    ),
+    "new_system_settings": _entries("set how source", set=_FACTS, after=_CONDITION),
+    "candidates": _entries("field", lists="values families", **_RANKED),
+    "cluster_services": _entries("id", flags="built_in kept_by_plans"),
+    "other_systems": _entries("name", lists="words"),
+    "release_fields": _entries("field name"),
+    "minor_releases": _entries("family name document table", lists="offers", editions=_FACTS),
+    "impossible": _entries("when", when=_CONDITION),
+}

@@ -1,0 +1,8 @@
+# What can be chosen when a fact is asked for.
+
+choices:
+  - field: cluster.shared_storage
+    when: {nodes.cloud: aws}
+    values: [none, ebs-multi-attach, fsx-for-windows, fsx-for-netapp-ontap, in-guest-iscsi]
+    none: no shared disks
+    rank: 30

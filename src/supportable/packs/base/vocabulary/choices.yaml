@@ -1,0 +1,83 @@
+# What can be chosen when a fact is asked for.
+
+choices:
+  - field: nodes.virtual
+    options:
+      - {text: physical, facts: {nodes.virtual: false}}
+      - {text: VMware vSphere, facts: {nodes.hypervisor: vmware}}
+      - {text: Hyper-V, facts: {nodes.hypervisor: hyper-v}}
+      - {text: KVM, facts: {nodes.hypervisor: kvm}}
+      - {text: Nutanix AHV, facts: {nodes.hypervisor: nutanix-ahv}}
+      - {text: Proxmox VE, facts: {nodes.hypervisor: proxmox-ve}}
+      - {text: Azure, facts: {nodes.cloud: azure}}
+      - {text: AWS, facts: {nodes.cloud: aws}}
+      - {text: Google Cloud, facts: {nodes.cloud: google-cloud}}
+      - {text: "virtual, on something else", facts: {nodes.virtual: true, nodes.hypervisor: other}}
+    rank: 10
+
+  - field: cluster.fencing_enabled
+    options:
+      - {text: "on, and every node can be fenced", facts: {cluster.fencing_enabled: true, cluster.fencing_devices: 1, nodes.fencing_device: true}}
+      - {text: "on, but there is no fence device", facts: {cluster.fencing_enabled: true, cluster.fencing_devices: 0}}
+      - {text: "off", facts: {cluster.fencing_enabled: false}}
+    rank: 10
+
+  - field: cluster.sbd_devices
+    options:
+      - {text: one shared disk, facts: {cluster.sbd_devices: 1}}
+      - {text: two shared disks, facts: {cluster.sbd_devices: 2}}
+      - {text: three shared disks, facts: {cluster.sbd_devices: 3}}
+      - {text: the watchdog alone, facts: {cluster.sbd_devices: 0}}
+    rank: 10
+
+  - field: workload.product
+    when: {nodes.os.release: {family: [rhel, sles, ubuntu, oracle-linux]}}
+    values: [sap-hana, sql-server, oracle-database, postgresql, mysql, mariadb, sap-s4hana, sap-netweaver, other]
+    rank: 10
+
+  - field: workload.product
+    when: {cluster.service: [pacemaker, red-hat-cluster-suite]}
+    values: [sap-hana, sql-server, oracle-database, postgresql, mysql, mariadb, sap-s4hana, sap-netweaver, other]
+    rank: 10
+
+  - field: workload.product
+    values: [exchange-server, sql-server, hyper-v, file-server, sap-hana, oracle-database, postgresql, mysql, mariadb, sap-s4hana, sap-netweaver, print-server, dhcp-server, other]
+    rank: 10
+
+  - field: cluster.service
+    when: {nodes.os.release: {family: [rhel, sles, ubuntu, oracle-linux]}}
+    values: [pacemaker, red-hat-cluster-suite, veritas-cluster-server, lifekeeper, expresscluster, serviceguard, oracle-clusterware, patroni, other, none]
+    none: "none: a single server"
+    rank: 20
+
+  - field: cluster.service
+    none: "none: a single server"
+    rank: 20
+
+  - field: workload.topology
+    when: {workload.product: [mariadb, mysql]}
+    values: [galera-cluster, streaming-replication, failover-cluster-instance]
+    rank: 60
+
+  - field: cluster.shared_storage
+    none: no shared disks
+    rank: 40
+
+  - field: cluster.rolling_upgrade
+    values: [none, operating-system, workload]
+    none: "no"
+    rank: 10
+
+  - field: cluster.validation
+    none: never validated
+    rank: 10
+
+  - field: nodes.os.release
+    when: {cluster.service: pacemaker}
+    families: [rhel, sles, ubuntu, oracle-linux]
+    rank: 20
+
+ask_first:
+  - field: workload.product
+    text: Which application runs on the cluster?
+    rank: 10

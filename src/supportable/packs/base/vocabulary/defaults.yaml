@@ -1,0 +1,292 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  - says: no application that has support rules of its own
+    assume: {workload.product: other}
+    question: "Which application runs on the cluster: Exchange Server, SQL Server, another database, none of these?"
+    if_so: no application with support rules of its own runs there
+    why: Most Pacemaker and Windows clusters run none of the applications judged here; where one runs, its vendor is involved and its rules decide.
+    source: our estimate
+    rank: 10
+
+  - says: virtual machines in the cloud
+    when: {nodes.cloud: {present: true}}
+    assume: {nodes.virtual: true}
+    why: Who has a physical machine of a cloud says so.
+    source: our estimate
+    rank: 10
+
+  - says: physical machines
+    assume: {nodes.virtual: false}
+    question: Are the machines physical or virtual, and on which hypervisor or in which cloud?
+    if_so: the machines are physical
+    why: A question about two products leaves the machines open, and says so when they matter. Most clusters of today are virtual, so this one is asked first.
+    source: our estimate
+    rank: 10
+
+  - says: KVM under Linux machines of AWS, Google Cloud, Alibaba Cloud and IBM Cloud
+    when: {nodes.os.release: {family: [rhel, sles, ubuntu, oracle-linux]}, nodes.cloud: [aws, google-cloud, alibaba-cloud, ibm-cloud]}
+    assume: {nodes.hypervisor: kvm}
+    why: Their current machines run on it. Vendors list the cloud, not what is below it.
+    source: our estimate
+    rank: 50
+
+  - says: no public cloud
+    when: {nodes.virtual: true}
+    assume: {nodes.cloud: none}
+    why: Who runs a cluster in a cloud says which; the firmware of the machine names it, too.
+    source: our estimate
+    rank: 70
+
+  - says: all nodes stand in one site
+    when: {cluster.service: [mscs, pacemaker, veritas-cluster-server, red-hat-cluster-suite]}
+    assume: {cluster.geographically_dispersed: false}
+    why: Clusters over two sites are few, and their owners know.
+    source: our estimate
+    rank: 70
+
+  - says: service packs and updates that are still supported
+    assume:
+      workload.service_pack: as-required
+      nodes.os.service_pack: as-required
+      workload.cumulative_update: as-required
+      workload.update_rollup: as-required
+      nodes.os.minor_release: as-required
+    question: Which service pack, cumulative update or minor release is installed?
+    if_so: its updates are current
+    why: Who names a release without its update means a current one. Old updates are common on real machines, so it is asked.
+    source: our estimate
+    rank: 90
+
+  - says: the virtual machines run on different hosts
+    when: {nodes.virtual: true}
+    assume: {cluster.nodes_share_host: false}
+    why: Anti-affinity rules are part of every guide for clusters of virtual machines.
+    source: our estimate
+    rank: 150
+
+  - says: the virtual machines share no disks
+    when: {cluster.service: pacemaker, nodes.virtual: true}
+    assume: {cluster.shared_storage: none}
+    question: Do the virtual machines share disks, and how?
+    if_so: the virtual machines share no disks
+    why: Pacemaker clusters in virtual machines mostly replicate in the application or by DRBD. Those that share disks are bound to a short list.
+    source: our estimate
+    rank: 150
+
+  - says: nodes are not moved to another host while they run
+    when: {nodes.virtual: true}
+    assume: {nodes.live_migration: false}
+    why: Guides for clusters of virtual machines advise against it for active nodes.
+    source: our estimate
+    rank: 150
+
+  - says: the same processor architecture in all nodes
+    when: {nodes.os.release: {family: [rhel, sles, ubuntu, oracle-linux]}}
+    assume: {nodes.os.architecture: x64}
+    why: Almost all clusters of these systems run on x86-64, and mixed ones are hardly ever built.
+    source: our estimate
+    rank: 170
+
+  - says: SBD is in use
+    when: {cluster.service: pacemaker, cluster.sbd_devices: {present: true}}
+    assume: {cluster.sbd: [true, false]}
+    why: Who describes its disks or its watchdog uses it.
+    source: our estimate
+    rank: 230
+
+  - says: SBD is in use
+    when: {cluster.service: pacemaker, cluster.sbd_disk_plain: {present: true}}
+    assume: {cluster.sbd: [true, false]}
+    why: Who describes its disks or its watchdog uses it.
+    source: our estimate
+    rank: 230
+
+  - says: SBD is in use
+    when: {cluster.service: pacemaker, cluster.watchdog_fencing: true}
+    assume: {cluster.sbd: [true, false]}
+    why: Who describes its disks or its watchdog uses it.
+    source: our estimate
+    rank: 230
+
+  # A default whose condition names its own field assumes nothing. It leaves other values not covered where no clause reads them.
+  - says: Corosync under Pacemaker
+    when: {cluster.service: pacemaker, cluster.stack: {present: true}, nodes.os.release: [rhel-9, rhel-10, sles-12, sles-15, sles-16]}
+    assume: {cluster.stack: corosync}
+    why: These releases have no other messaging layer.
+    source: product defaults
+    rank: 250
+
+  - says: a quorum server outside the cluster
+    when: {cluster.service: pacemaker, cluster.witness.is_member: {present: true}}
+    assume: {cluster.witness.is_member: false}
+    why: On a node its vote is lost with that node.
+    source: SLE HA 15, Administration Guide, QDevice and QNetd
+    rank: 250
+
+  - says: a quorum server outside the cluster
+    when: {cluster.service: pacemaker, cluster.quorum_devices: 1}
+    assume: {cluster.witness.is_member: false}
+    why: On a node its vote is lost with that node.
+    source: SLE HA 15, Administration Guide, QDevice and QNetd
+    rank: 250
+
+  - says: a watchdog for SBD on every node
+    when: {cluster.service: pacemaker, cluster.sbd: true}
+    assume: {nodes.watchdog: as-required}
+    why: Every guide sets one up before SBD, if only softdog.
+    source: our estimate
+    rank: 250
+
+  - says: a watchdog for SBD on every node
+    when: {cluster.service: pacemaker, cluster.sbd_devices: {present: true}}
+    assume: {nodes.watchdog: as-required}
+    why: Every guide sets one up before SBD, if only softdog.
+    source: our estimate
+    rank: 250
+
+  - says: a watchdog for SBD on every node
+    when: {cluster.service: pacemaker, cluster.sbd_disk_plain: {present: true}}
+    assume: {nodes.watchdog: as-required}
+    why: Every guide sets one up before SBD, if only softdog.
+    source: our estimate
+    rank: 250
+
+  - says: a watchdog for SBD on every node
+    when: {cluster.service: pacemaker, cluster.watchdog_fencing: true}
+    assume: {nodes.watchdog: as-required}
+    why: Every guide sets one up before SBD, if only softdog.
+    source: our estimate
+    rank: 250
+
+  - says: a watchdog for SBD on every node
+    when: {cluster.service: pacemaker, cluster.fencing_devices: 0}
+    assume: {nodes.watchdog: as-required}
+    why: Every guide sets one up before SBD, if only softdog.
+    source: our estimate
+    rank: 250
+
+  - says: a watchdog for SBD on every node
+    when: {cluster.service: pacemaker, nodes.fencing_device: false}
+    assume: {nodes.watchdog: as-required}
+    why: Every guide sets one up before SBD, if only softdog.
+    source: our estimate
+    rank: 250
+
+  - says: no witness as Windows has them
+    when: {cluster.service: pacemaker, cluster.witness.kind: {present: true}}
+    assume: {cluster.witness.kind: none}
+    why: The third vote of corosync is a quorum device.
+    source: SLE HA 15, Administration Guide, QDevice and QNetd
+    rank: 270
+
+  - says: no snapshots of machines that share disks
+    when:
+      cluster.service: pacemaker
+      cluster.shared_storage: [rdm-physical, vmdk-multi-writer]
+      nodes.virtual_machine_snapshots: {present: true}
+    assume: {nodes.virtual_machine_snapshots: false}
+    why: vSphere makes none of such disks.
+    source: our estimate
+    rank: 320
+
+  - says: fencing is on and reaches every node
+    when: {cluster.service: [pacemaker, red-hat-cluster-suite]}
+    assume: {cluster.fencing_enabled: true, cluster.fencing_devices: 1, nodes.fencing_device: true}
+    question: Is fencing (STONITH) switched on, and can every node be fenced?
+    if_so: fencing is on
+    why: On by default, and without a device Pacemaker then starts no resource ("Resource start-up disabled since no STONITH resources have been defined"). Many turn it off, and lose all support by it, so it is asked.
+    source: product default (pacemaker-schedulerd(7), stonith-enabled); message of crm_verify
+    rank: 340
+
+  - says: nodes that are not seen at the start are fenced
+    when: {cluster.service: pacemaker}
+    assume: {cluster.startup_fencing: true}
+    why: On by default; without it a cluster may start twice.
+    source: product default (pacemaker-schedulerd(7), startup-fencing)
+    rank: 340
+
+  - says: the loss of quorum is not ignored
+    when: {cluster.service: pacemaker, nodes.os.release: [sles-12, sles-15, sles-16, rhel-7, rhel-8, rhel-9, rhel-10]}
+    assume: {cluster.no_quorum_policy: [stop, freeze, suicide, demote, fence]}
+    why: By default a part of the cluster without quorum stops its resources.
+    source: product default (SLE HA 15, Administration Guide, Global option no-quorum-policy)
+    rank: 340
+
+  - says: corosync as the distribution sets it up
+    when: {cluster.service: pacemaker}
+    assume:
+      cluster.knet_transport: none
+      cluster.token_timeout_ms: as-required
+      cluster.links: as-required
+      cluster.link_redundancy: as-required
+      cluster.links_on_different_networks: true
+      cluster.broadcast_over_ipv6: false
+      cluster.bonding_mode: active-backup
+      nodes.corosync_version: as-required
+      nodes.qdevice_version: as-required
+      nodes.cman_version: as-required
+      nodes.cluster_stack_version: as-required
+    why: The vendors' limits lie far from the defaults (token 300 s, 8 links), and the packages come with the release. A second network path is estimated, not a default.
+    source: product defaults; links by our estimate
+    rank: 370
+
+  - says: no quorum device, SBD or GFS2 but what is named
+    when: {cluster.service: pacemaker}
+    assume:
+      cluster.quorum_devices: 0
+      cluster.quorum_device_heuristics: none
+      cluster.sbd: false
+      cluster.watchdog_fencing: false
+      cluster.resilient_storage: false
+      cluster.disaster_recovery_site: false
+    admits_exceptions: true
+    why: Each is set up by hand. SBD is common on SLES and counts as fencing there.
+    source: our estimate
+    rank: 370
+
+  - says: SBD uses a shared disk
+    when: {cluster.sbd: true}
+    assume: {cluster.sbd_devices: [1, 2, 3]}
+    question: Does SBD use a shared disk, or the watchdog alone?
+    if_so: SBD uses a shared disk
+    why: The guides start with a disk; without one, two nodes need a quorum device, so it is asked.
+    source: our estimate
+    rank: 370
+
+  - says: IBM's own hypervisor under Power Virtual Server
+    when: {nodes.cloud: ibm-power-virtual-server}
+    assume: {nodes.hypervisor: other}
+    why: Red Hat lists the cloud, not what is below it.
+    source: our estimate
+    rank: 410
+
+  - says: the latency of a local network
+    when: {cluster.resilient_storage: true, cluster.geographically_dispersed: false}
+    assume: {cluster.round_trip_ms: as-required}
+    why: Within one site a message takes less than a millisecond.
+    source: our estimate
+    rank: 430
+
+  - says: SBD's disks are plain shared disks
+    when: {cluster.sbd: true}
+    assume: {cluster.sbd_disk_plain: true}
+    why: Every guide sets SBD up on a small LUN of its own.
+    source: our estimate
+    rank: 510
+
+  - says: only the distribution's kernel modules and live patches
+    when: {nodes.os.release: {family: [rhel, sles]}}
+    assume: {nodes.third_party_live_patch: false, nodes.kernel_module_support: supported, nodes.address_by_dhcp: false}
+    why: Nothing else is installed until somebody does it.
+    source: product defaults
+    rank: 610
+
+  - says: no upgrade is under way
+    assume: {cluster.rolling_upgrade: none}
+    why: An upgrade from node to node lasts days; whoever asks during one says so.
+    source: our estimate
+    rank: 610
+
+fewest_nodes:
+  - nodes: 2

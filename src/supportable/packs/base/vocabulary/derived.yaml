@@ -1,0 +1,104 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {workload.release: {family: mysql}}
+    then: {workload.product: mysql}
+    why: the release is one of it
+    usual: true
+    rank: 90
+
+  - when: {nodes.virtual: false}
+    then: {nodes.hypervisor: none}
+    why: a physical machine has no hypervisor
+    rank: 150
+
+  - when: {nodes.hypervisor: none}
+    then: {nodes.virtual: false}
+    why: a machine without a hypervisor is physical
+    rank: 150
+
+  - when: {nodes.hypervisor: {present: true}}
+    then: {nodes.virtual: true}
+    why: only a virtual machine has a hypervisor
+    rank: 180
+
+  - when: {nodes.cloud: {present: true}}
+    then: {nodes.virtual: true}
+    why: machines in clouds are virtual
+    rank: 180
+
+  - when: {nodes.host_migration_supported: false}
+    then: {nodes.live_migration: true}
+    why: only moved machines have it
+    usual: true
+    rank: 180
+
+  - when: {nodes.live_migration: true}
+    then: {nodes.virtual: true}
+    why: only a virtual machine is migrated live
+    rank: 180
+
+  - when: {nodes.virtual: false}
+    then: {nodes.hypervisor_version: none}
+    why: a physical machine has no hypervisor
+    usual: true
+    rank: 180
+
+  - when: {nodes.virtual: false}
+    then: {nodes.cloud: none}
+    why: a physical machine is no instance of a cloud
+    rank: 180
+
+  - when: {nodes.virtual: false}
+    then: {nodes.live_migration: false}
+    why: a physical machine is not migrated live
+    rank: 180
+
+  - when: {nodes.virtual: false}
+    then: {nodes.host_clustering: false}
+    why: a physical machine has no host that could move it
+    rank: 180
+
+  - when: {cluster.sbd_disk_plain: false}
+    then: {cluster.sbd_devices: 1}
+    why: who describes a disk of SBD has one
+    usual: true
+    rank: 290
+
+  - when:
+      all: [{some: {nodes: {nodes.fencing_device: true}}}, {some: {nodes: {nodes.fencing_device: false}}}, {cluster.watchdog_fencing: true}]
+    then: {cluster.sbd: true}
+    why: who describes a part of SBD uses it
+    usual: true
+    rank: 290
+
+  - when:
+      all: [{some: {nodes: {nodes.fencing_device: true}}}, {some: {nodes: {nodes.fencing_device: false}}}, {cluster.sbd_devices: {present: true}}]
+    then: {cluster.sbd: true}
+    why: who describes a part of SBD uses it
+    usual: true
+    rank: 290
+
+  - when: {all: [{some: {nodes: {nodes.fencing_device: true}}}, {some: {nodes: {nodes.fencing_device: false}}}]}
+    then: {cluster.sbd: false}
+    why: who fences some nodes by a device and names no SBD has none
+    usual: true
+    rank: 290
+
+  - when: {cluster.sbd: false}
+    then: {cluster.watchdog_fencing: false}
+    why: only SBD fences by the watchdog
+    rank: 290
+
+  # Only usual: very old releases of both hypervisors are not in the programme.
+  - when: {nodes.hypervisor: [vmware, hyper-v]}
+    then: {nodes.hypervisor_validated: true}
+    why: both are in the programme
+    usual: true
+    rank: 320
+
+  - when: {nodes.hypervisor: [kvm, nutanix-ahv, proxmox-ve, xcp-ng], nodes.live_migration: true}
+    then: {nodes.cloud: none}
+    why: who migrates machines live and names no cloud runs the hosts
+    usual: true
+    rank: 350

@@ -1,0 +1,30 @@
+# What the answer and the tools need to know of single products.
+
+candidates:
+  - field: workload.product
+    values: [other]
+    rank: 10
+
+cluster_services:
+  - id: pacemaker
+    kept_by_plans: true
+
+other_systems:
+  - name: Rocky Linux
+    words: [rocky]
+  - name: AlmaLinux
+    words: [alma, almalinux]
+  - name: CentOS
+    words: [centos]
+  - name: Debian
+    words: [debian]
+  - name: Fedora
+    words: [fedora]
+  - name: openSUSE
+    words: [opensuse]
+  - name: Amazon Linux
+    words: [amazon linux, amzn]
+
+impossible:
+  - when: {cluster.service: [mscs, autostart], nodes.os.release: {family: [rhel, sles, ubuntu, oracle-linux]}}
+  - when: {cluster.service: [pacemaker, red-hat-cluster-suite, serviceguard, patroni], nodes.os.release: {family: [windows, azure-local]}}

@@ -1,0 +1,123 @@
+# What must be answered before anything is called supported.
+
+questions:
+  # What Red Hat and SUSE do for SAP HANA does not depend on its release.
+  - id: life-cycle-product
+    when: {workload.product: [exchange-server, sql-server, oracle-database, postgresql, mariadb]}
+    text: Is {workload.release|the product} still within its life cycle?
+    why: Every vendor ends all other support with it.
+    reads: [workload.release]
+    life_cycle: true
+    fine: "{workload.release} is in support[ until {end}]."
+    ends: "{workload.release} leaves support"
+    rank: 10
+
+  - id: life-cycle-system
+    text: Is {nodes.os.release|the operating system} still within its life cycle?
+    why: Every vendor ends all other support with it.
+    reads: [nodes.os.release]
+    life_cycle: true
+    fine: "{nodes.os.release} is in support[ until {end}]."
+    ends: "{nodes.os.release} leaves support"
+    system: true
+    rank: 10
+
+  - id: product-on-system
+    when: {workload.product: [exchange-server, sql-server, oracle-database, postgresql, mariadb, sap-hana, mysql]}
+    text: Does {workload.release|this release of the product} run on {nodes.os.release|this operating system}?
+    why: The question asked most. A list of systems for all releases of a product together does not answer it.
+    requires: [workload.release, nodes.os.release]
+    life_cycle: false
+    fine: "{workload.release} is supported on {nodes.os.release}."
+    rank: 10
+
+  # A clause that is about one hypervisor, and asks for something else, does not say that it is supported.
+  - id: hypervisor
+    when: {nodes.virtual: true}
+    text: Is {nodes.cloud|nodes.hypervisor|this hypervisor}[ {nodes.hypervisor_version}] supported under {nodes.os.release|this system}?
+    why: Vendors list what they support, and the lists differ.
+    requires_any: [nodes.hypervisor, nodes.cloud, nodes.hypervisor_version, nodes.hypervisor_validated, nodes.listed_by_hypervisor_vendor, nodes.guest_listed, nodes.virtualisation_certified]
+    life_cycle: false
+    fine: "{nodes.cloud|nodes.hypervisor} is supported under {nodes.os.release}."
+    rank: 10
+
+  - id: cluster-service
+    when: {workload.product: [exchange-server, sql-server], nodes.os.release: {family: windows}, cluster.service: {present: true}}
+    text: Is {cluster.service|this cluster software} supported under {workload.product|the product}?
+    why: A product's vendor answers for the cluster software that it knows.
+    reads: [cluster.service]
+    life_cycle: false
+    fine: "{cluster.service} is supported under {workload.product}."
+    rank: 30
+
+  - id: cluster-service
+    when: {workload.product: [oracle-database, postgresql, mariadb], cluster.service: {present: true}}
+    text: Is {cluster.service|this cluster software} supported under {workload.product|the product}?
+    why: That a database runs on a system says nothing of the cluster software there.
+    requires: [cluster.service, workload.product]
+    life_cycle: false
+    rank: 30
+
+  - id: cluster-on-system
+    when:
+      workload.product: [other, file-server, hyper-v, dhcp-server, print-server, mysql, sap-s4hana, sap-netweaver, sap-hana]
+      cluster.service: {none_of: [mscs, pacemaker, red-hat-cluster-suite, none]}
+    text: Does the maker of {cluster.service|the cluster software} support it on {nodes.os.release|this system}?
+    why: The vendor of a system answers for its own cluster software only.
+    requires: [cluster.service, nodes.os.release]
+    life_cycle: false
+    rank: 30
+
+  - id: fencing
+    when: {cluster.service: [pacemaker, red-hat-cluster-suite]}
+    text: What does the vendor of {nodes.os.release|this system} ask of fencing in such a cluster?
+    why: Red Hat and SUSE refuse all support without it.
+    reads_any: [cluster.fencing_enabled, cluster.fencing_devices]
+    fine: Fencing is as {issuer} asks for.
+    system: true
+    rank: 90
+
+node_differences:
+  - field: nodes.os.release
+    text: May the nodes of one cluster run different releases of the operating system?
+    rank: 10
+  - field: nodes.os.minor_release
+    text: May the nodes of one cluster run different minor releases of the operating system?
+    rank: 10
+  - field: nodes.workload_release
+    text: May the nodes of one cluster run different releases of the product?
+    rank: 30
+
+not_covered:
+  - field: nodes.cloud
+    text: Is this supported in {value}?
+  - field: nodes.os.architecture
+    text: Is this supported on the processor architecture {value}?
+  - field: cluster.bonding_mode
+    text: Is the bonding mode {value} supported here?
+  - field: cluster.quorum_devices
+    text: Is a quorum device supported here?
+  - field: cluster.round_trip_ms
+    text: Is it supported with {value} between the farthest nodes, there and back?
+  - field: workload.cluster_mode
+    text: Is it supported to run the cluster {value}?
+  - field: cluster.rolling_upgrade
+    text: May this cluster be upgraded node by node?
+  - field: cluster.single_lan
+    value: false
+    text: May the networks between the nodes be routed?
+  - field: cluster.within_hypervisor_limits
+    value: false
+    text: Is it supported with more nodes than the hypervisor's vendor allows?
+  - field: cluster.listed_by_hypervisor_vendor
+    value: false
+    text: Is it supported although the hypervisor's vendor does not list this cluster software?
+  - field: cluster.fencing_enabled
+    value: false
+    text: Is it supported without fencing?
+  - field: nodes.listed_by_hypervisor_vendor
+    value: false
+    text: Is it supported although the hypervisor's vendor does not list this guest system?
+  - field: nodes.guest_listed
+    value: false
+    text: Is it supported although the system's vendor does not list this hypervisor?

@@ -1,0 +1,184 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  # No way of sharing disks is listed for these releases, so `as-required` would mean none.
+  - says: the virtual machines share disks
+    when: {nodes.hypervisor: vmware, cluster.service: mscs, nodes.hypervisor_version: {at_least: "9"}}
+    assume: {cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]}
+    why: Most roles move their disks from node to node. Of availability groups, which share none, that is known.
+    source: our estimate
+    rank: 100
+
+  - says: shared disks on a SCSI controller
+    when: {nodes.hypervisor: vmware, cluster.service: mscs, cluster.shared_storage: vmdk-clustered}
+    assume: {cluster.shared_disk_controller: [pvscsi, lsi-logic-sas]}
+    why: Virtual NVMe controllers serve clusters only since vSphere 8.0 Update 2.
+    source: Clustered VMDK support for WSFC
+    rank: 120
+
+  - says: controllers of shared disks as Broadcom describes them
+    when: {nodes.hypervisor: vmware, cluster.service: pacemaker, cluster.shared_storage: rdm-physical}
+    assume: {cluster.shared_disk_controller: pvscsi, cluster.scsi_bus_sharing: physical, cluster.release_reservation_on_power_off: false}
+    question: Are the shared disks on a Paravirtual controller with physical bus sharing and `releaseResvOnPowerOff` set to FALSE?
+    if_so: the controller of the shared disks is set as Broadcom describes
+    why: Inventories never hold these, and most clusters were built by the guide.
+    source: KB326919
+    rank: 120
+
+  - says: Storage Spaces Direct is a form of Storage Spaces
+    when: {nodes.hypervisor: vmware, cluster.storage_spaces_direct: true, cluster.shared_storage: {present: true}}
+    assume: {cluster.storage_spaces: true}
+    why: Its volumes are storage spaces.
+    source: by definition
+    rank: 120
+
+  - says: no Storage Spaces on raw device mappings
+    when: {cluster.shared_storage: rdm-physical}
+    assume: {cluster.storage_spaces: false}
+    why: The guides rule them out, also where physical nodes stand beside the virtual ones.
+    source: vSphere WSFC Setup Limitations
+    rank: 120
+
+  - says: cluster software that VMware lists
+    when: {nodes.hypervisor: vmware, cluster.service: pacemaker, nodes.os.release: {family: sles}}
+    assume: {cluster.listed_by_hypervisor_vendor: true}
+    why: Broadcom names SUSE Linux Enterprise HA as supported.
+    source: KB433580 and KB326781, which are for vSAN
+    rank: 120
+
+  # Where a role moves its disks, one listed way stands for all: `as-required` would mean none in a cluster that is too large for each.
+  - says: shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, nodes.hypervisor_version: {present: true}, cluster.storage_spaces_direct: true}
+    assume: {cluster.shared_storage: as-required}
+    question: Do the virtual machines share disks, and how?
+    if_so: the vendors list the way disks are shared
+    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    source: our estimate
+    rank: 120
+
+  - says: shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, nodes.hypervisor_version: {present: true}, nodes.cloud: azure-vmware-solution}
+    assume: {cluster.shared_storage: as-required}
+    question: Do the virtual machines share disks, and how?
+    if_so: the vendors list the way disks are shared
+    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    source: our estimate
+    rank: 120
+
+  - says: shared disks that the vendors list
+    when:
+      nodes.hypervisor: vmware
+      nodes.hypervisor_version: {present: true}
+      cluster.service: mscs
+      workload.product: [file-server, dhcp-server, print-server, other]
+    assume: {cluster.shared_storage: rdm-physical}
+    question: Do the virtual machines share disks, and how?
+    if_so: the vendors list the way disks are shared
+    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    source: our estimate
+    rank: 120
+
+  - says: shared disks that the vendors list
+    when:
+      nodes.hypervisor: vmware
+      nodes.hypervisor_version: {present: true}
+      cluster.service: mscs
+      workload.topology: failover-cluster-instance
+    assume: {cluster.shared_storage: rdm-physical}
+    question: Do the virtual machines share disks, and how?
+    if_so: the vendors list the way disks are shared
+    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    source: our estimate
+    rank: 120
+
+  - says: shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, nodes.hypervisor_version: {present: true}}
+    assume: {cluster.shared_storage: as-required}
+    question: Do the virtual machines share disks, and how?
+    if_so: the vendors list the way disks are shared
+    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    source: our estimate
+    rank: 120
+
+  - says: a release of vSphere in support
+    when: {nodes.hypervisor: vmware, workload.topology: [database-availability-group, availability-group]}
+    assume: {nodes.hypervisor_version: as-required}
+    question: Which version of vSphere is it?
+    if_so: the vendors support this version of vSphere
+    why: Old releases of vSphere are common enough to ask.
+    source: our estimate
+    rank: 120
+
+  - says: a release of vSphere and shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, cluster.storage_spaces_direct: true}
+    assume: {nodes.hypervisor_version: as-required, cluster.shared_storage: as-required}
+    question: Which version of vSphere is it, and how are disks shared?
+    if_so: the vendors list this version of vSphere and the way disks are shared
+    why: Inventories never hold these, and most clusters were built by the vendors' guides; old releases of vSphere are common enough to ask.
+    source: our estimate
+    rank: 120
+
+  - says: a release of vSphere and shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, nodes.cloud: azure-vmware-solution}
+    assume: {nodes.hypervisor_version: as-required, cluster.shared_storage: as-required}
+    question: Which version of vSphere is it, and how are disks shared?
+    if_so: the vendors list this version of vSphere and the way disks are shared
+    why: Inventories never hold these, and most clusters were built by the vendors' guides; old releases of vSphere are common enough to ask.
+    source: our estimate
+    rank: 120
+
+  - says: a release of vSphere and shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, cluster.service: mscs, workload.product: [file-server, dhcp-server, print-server, other]}
+    assume: {nodes.hypervisor_version: as-required, cluster.shared_storage: rdm-physical}
+    question: Which version of vSphere is it, and how are disks shared?
+    if_so: the vendors list this version of vSphere and the way disks are shared
+    why: Inventories never hold these, and most clusters were built by the vendors' guides; old releases of vSphere are common enough to ask.
+    source: our estimate
+    rank: 120
+
+  - says: a release of vSphere and shared disks that the vendors list
+    when: {nodes.hypervisor: vmware, cluster.service: mscs, workload.topology: failover-cluster-instance}
+    assume: {nodes.hypervisor_version: as-required, cluster.shared_storage: rdm-physical}
+    question: Which version of vSphere is it, and how are disks shared?
+    if_so: the vendors list this version of vSphere and the way disks are shared
+    why: Inventories never hold these, and most clusters were built by the vendors' guides; old releases of vSphere are common enough to ask.
+    source: our estimate
+    rank: 120
+
+  - says: a release of vSphere and shared disks that the vendors list
+    when: {nodes.hypervisor: vmware}
+    assume: {nodes.hypervisor_version: as-required, cluster.shared_storage: as-required}
+    question: Which version of vSphere is it, and how are disks shared?
+    if_so: the vendors list this version of vSphere and the way disks are shared
+    why: Inventories never hold these, and most clusters were built by the vendors' guides; old releases of vSphere are common enough to ask.
+    source: our estimate
+    rank: 120
+
+  - says: a guest that VMware lists for this vSphere
+    when: {nodes.hypervisor: vmware}
+    assume: {nodes.listed_by_hypervisor_vendor: true, cluster.storage_spaces: false}
+    why: Most clusters were built by the vendors' guides.
+    source: our estimate
+    rank: 120
+
+  - says: a cluster as the guides describe it
+    when:
+      cluster.service: mscs
+      cluster.scsi_bus_sharing: {present: true}
+      nodes.hypervisor: vmware
+      cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]
+    assume: {cluster.scsi_bus_sharing: physical}
+    why: Nodes on different hosts share disks so.
+    source: our estimate
+    rank: 190
+
+  - says: a cluster as the guides describe it
+    when:
+      cluster.service: mscs
+      cluster.shared_disk_controller: {present: true}
+      nodes.hypervisor: vmware
+      cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]
+    assume: {cluster.shared_disk_controller: [pvscsi, lsi-logic-sas]}
+    why: Nodes on different hosts share disks so.
+    source: our estimate
+    rank: 190

@@ -1,0 +1,13 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {nodes.cloud: azure-vmware-solution}
+    then: {nodes.hypervisor: vmware}
+    why: Azure VMware Solution runs on vSphere
+    rank: 170
+
+  - when: {nodes.hypervisor: vmware, nodes.live_migration: true}
+    then: {nodes.cloud: none}
+    why: who moves machines by vMotion runs the hosts
+    usual: true
+    rank: 340

@@ -1,0 +1,8 @@
+# What can be chosen when a fact is asked for.
+
+choices:
+  - field: nodes.os.extended_support
+    when: {nodes.os.release: {family: ubuntu}}
+    values: [none, ubuntu-pro]
+    none: no, nothing
+    rank: 40

@@ -1,0 +1,7 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {cluster.service: pacemaker, nodes.os.release: {family: ubuntu}}
+    then: {cluster.stack: corosync}
+    why: on Ubuntu Pacemaker has only Corosync below it
+    rank: 280

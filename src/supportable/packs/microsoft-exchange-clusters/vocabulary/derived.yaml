@@ -1,0 +1,49 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {workload.topology: database-availability-group}
+    then: {workload.product: exchange-server}
+    why: only Exchange has database availability groups
+    rank: 10
+
+  - when: {workload.product: exchange-server, workload.release: {at_least: "2013"}}
+    then: {workload.update_rollup: 0}
+    why: Exchange has had no update rollups since 2013
+    rank: 220
+
+  - when: {workload.topology: database-availability-group}
+    then: {cluster.service: mscs}
+    why: a database availability group makes its Windows cluster itself
+    rank: 220
+
+  - when: {workload.topology: database-availability-group}
+    then: {cluster.shared_storage: none}
+    why: members of a database availability group share no disks
+    rank: 220
+
+  - when: {workload.topology: database-availability-group}
+    then: {cluster.san_in_pool: false}
+    why: members of a database availability group pool no disks of a SAN
+    rank: 220
+
+  - when: {workload.product: exchange-server, workload.release: {below: "2007"}, cluster.service: {present: true}}
+    then: {workload.topology: single-copy-cluster}
+    why: before 2007 members of an Exchange cluster share one copy of the data
+    rank: 240
+
+  - when: {workload.product: exchange-server, cluster.witness.in_domain: false}
+    then: {cluster.witness.same_forest: false}
+    why: a witness outside any domain is in no forest
+    rank: 310
+
+  - when: {workload.product: exchange-server, workload.release: {at_least: "2010"}, cluster.service: mscs}
+    then: {workload.topology: database-availability-group}
+    why: since 2010 Exchange has no other kind of cluster
+    usual: true
+    rank: 380
+
+  - when: {workload.product: exchange-server, workload.release: {present: true}}
+    then: {nodes.workload_release: {value_of: workload.release}}
+    why: members run the release of the whole
+    usual: true
+    rank: 400

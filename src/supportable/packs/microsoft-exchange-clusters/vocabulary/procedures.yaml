@@ -1,0 +1,173 @@
+# How changes are carried out.
+
+procedures:
+  - field: workload.release
+    before: {workload.release: "2019", workload.cumulative_update: 14}
+    after: {workload.release: subscription-edition}
+    title: Upgrade to {value} in place
+    how: It installs over CU14 like a cumulative update, one server at a time.
+    order: Upgrade one server at a time.
+    work: update
+    source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2019", workload.cumulative_update: 15}
+    after: {workload.release: subscription-edition}
+    title: Upgrade to {value} in place
+    how: It installs over CU15 like a cumulative update, one server at a time.
+    order: Upgrade one server at a time.
+    work: update
+    source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2019"}
+    after: {workload.release: subscription-edition}
+    title: Upgrade to {value} in place
+    how: "It installs like a cumulative update, one server at a time, but only over CU14 or CU15: have one of these first."
+    order: Upgrade one server at a time.
+    work: update
+    times: 2
+    source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2016"}
+    after: {workload.release: subscription-edition}
+    how: Every Exchange 2016 server needs CU23 first. Install the new release on new servers, move the mailboxes, then uninstall the old ones.
+    beside: true
+    source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2013"}
+    after: {workload.release: subscription-edition}
+    how: "It cannot be installed beside Exchange 2013: move the mailboxes to Exchange 2019 CU14 (not CU15) on Windows Server 2022 first, and remove Exchange 2013. Who stays on that Windows can then upgrade in place."
+    beside: true
+    work: migration
+    times: 2
+    source: Microsoft, Exchange Server system requirements, 2021-07-14; Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2010"}
+    after: {workload.release: subscription-edition}
+    how: "It cannot be installed beside Exchange 2010: move the mailboxes to interim servers with Exchange 2016 CU23 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 2
+    source: Microsoft, Exchange Server system requirements, 2021-07-14; Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2007"}
+    after: {workload.release: subscription-edition}
+    how: "It cannot be installed beside Exchange 2007: move the mailboxes to interim servers with Exchange 2013, then 2019 CU14 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 3
+    source: Microsoft, Exchange Server system requirements, 2021-07-14; Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2003"}
+    after: {workload.release: subscription-edition}
+    how: "It cannot be installed beside Exchange 2003: move the mailboxes to interim servers with Exchange 2010, then 2016 CU23 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 3
+    source: Microsoft, Exchange Server system requirements, 2021-07-14; Microsoft, Upgrade to Exchange Server SE, 2025-07-01
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2010"}
+    after: {workload.release: "2019"}
+    how: "It cannot be installed beside Exchange 2010: move the mailboxes to interim servers with Exchange 2016 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 2
+    source: Microsoft, Exchange Server system requirements, 2021-07-14
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2007"}
+    after: {workload.release: {at_least: "2016"}}
+    how: "It cannot be installed beside Exchange 2007: move the mailboxes to interim servers with Exchange 2013 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 2
+    source: Microsoft, Exchange Server system requirements, 2021-07-14
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2003"}
+    after: {workload.release: "2019"}
+    how: "It cannot be installed beside Exchange 2003: move the mailboxes to interim servers with Exchange 2010, then 2016 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 3
+    source: Microsoft, Exchange Server system requirements, 2021-07-14
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: "2003"}
+    after: {workload.release: {at_least: "2013"}}
+    how: "It cannot be installed beside Exchange 2003: move the mailboxes to interim servers with Exchange 2010 first, and remove each old release before the next."
+    beside: true
+    work: migration
+    times: 2
+    source: Microsoft, Exchange Server system requirements, 2021-07-14
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: {at_most: "2000"}}
+    after: {workload.release: {at_least: "2013"}}
+    how: "It cannot be installed beside a release as old as this: ask Microsoft over which releases to go."
+    beside: true
+    source: Microsoft, Exchange Server system requirements, 2021-07-14
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: {at_most: "2003"}}
+    after: {workload.release: {at_least: "2007"}}
+    how: It needs 64-bit Windows, and there is no upgrade in place. Install the new release on new servers, move the mailboxes, then uninstall the old ones.
+    beside: true
+    source: Windows IT Pro, on upgrading Exchange Server 2003 in place; a secondary source
+    rank: 10
+
+  - field: workload.release
+    before: {workload.release: {at_least: "2007"}}
+    how: Install the new release on new servers, move the mailboxes, then uninstall the old ones.
+    beside: true
+    source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01, on legacy upgrades
+    rank: 10
+
+  - field: nodes.os.release
+    before: {workload.release: {at_least: "2010"}}
+    how: "Windows is not upgraded under an installed Exchange, and all members of a DAG run the same: it takes new servers in a new DAG."
+    beside: true
+    source: Microsoft, Exchange Server supportability matrix, 2025-11-12; Plan for high availability, 2025-04-30
+    rank: 10
+
+  - field: nodes.os.release
+    before: {workload.release: "2007"}
+    how: Windows is not upgraded under an installed Exchange.
+    beside: true
+    source: Microsoft, Exchange team blog, Mission Impossible, 2007-10-04
+    rank: 10
+
+  - field: nodes.domain_role
+    before: {workload.product: exchange-server, nodes.domain_role: [domain-controller, read-only-domain-controller]}
+    title: Replace {nodes} by a member server{each}
+    how: "Do not demote a domain controller while Exchange is installed on it: add a member server to the cluster, then take the old node out."
+    order: Add each new node before an old one leaves.
+    work: upgrade
+    source: Microsoft, Exchange Server system requirements, 2021-07-14, written for Exchange 2010 and later
+    rank: 10
+
+new_system_settings:
+  - after: {workload.product: exchange-server, nodes.os.release: {at_least: windows-server-2025}}
+    set: {nodes.credential_guard: false}
+    how: "Switch Credential Guard off: this Windows has it on, and Exchange is not supported with it."
+    source: Microsoft, Exchange Health Checker, CredentialGuardCheck, 2026-04-02

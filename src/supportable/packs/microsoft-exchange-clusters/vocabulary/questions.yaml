@@ -1,0 +1,38 @@
+# What must be answered before anything is called supported.
+
+questions:
+  - id: pool-under-exchange
+    when: {workload.product: exchange-server, cluster.storage_spaces_direct: true}
+    text: Is Storage Spaces Direct supported in the cluster of a DAG?
+    why: What Windows says of its pools holds for no DAG, which has storage of the cluster only with another maker's replication.
+    requires: [cluster.storage_spaces_direct, workload.topology]
+    rank: 20
+
+  - id: volumes-of-2010
+    when: {workload.release: "2010", nodes.data_compressed: true}
+    text: Does Exchange 2010 support such volumes? This part of "Understanding Storage Configuration" could not be read.
+    why: Every later release restricts them.
+    requires: [nodes.data_compressed, workload.release, workload.product]
+    rank: 70
+
+  - id: volumes-of-2010
+    when: {workload.release: "2010", nodes.data_encrypted_by_efs: true}
+    text: Does Exchange 2010 support such volumes? This part of "Understanding Storage Configuration" could not be read.
+    why: Every later release restricts them.
+    requires: [nodes.data_encrypted_by_efs, workload.release, workload.product]
+    rank: 70
+
+  - id: volumes-of-2010
+    when: {workload.release: "2010", nodes.data_storage: [dynamic-virtual-disk, fixed-virtual-disk-on-smb-3, dynamic-virtual-disk-on-smb-3]}
+    text: Does Exchange 2010 support such volumes? This part of "Understanding Storage Configuration" could not be read.
+    why: Every later release restricts them.
+    requires: [nodes.data_storage, workload.release, workload.product]
+    rank: 70
+
+not_covered:
+  - field: cluster.witness.same_forest
+    value: false
+    text: May the witness server be in another forest?
+  - field: cluster.used_only_by_dag
+    value: false
+    text: May the cluster under the DAG serve something else, too?

@@ -1,0 +1,88 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {nodes.os.release: azure-local}
+    then: {cluster.service: mscs}
+    why: Azure Local makes its cluster itself
+    usual: true
+    rank: 130
+
+  # Clouds offer machines without a hypervisor, too; whoever has one says `virtual: false`, which ranks before this.
+  - when: {nodes.cloud: azure}
+    then: {nodes.hypervisor: hyper-v}
+    why: Azure runs on Hyper-V
+    rank: 160
+
+  - when: {nodes.os.release: {at_least: windows-server-2012}}
+    then: {nodes.os.service_pack: 0}
+    why: Windows Server has had no service packs since 2012
+    rank: 190
+
+  - when: {nodes.os.release: {below: windows-server-2016}}
+    then: {nodes.credential_guard: false}
+    why: Credential Guard came with Windows Server 2016
+    rank: 250
+
+  - when: {nodes.os.release: {below: windows-server-2016}}
+    then: {cluster.storage_spaces_direct: false}
+    why: Storage Spaces Direct came with Windows Server 2016
+    rank: 250
+
+  - when: {cluster.storage_spaces: false}
+    then: {cluster.storage_spaces_direct: false}
+    why: it is a form of Storage Spaces
+    rank: 250
+
+  - when: {cluster.service: mscs, nodes.os.release: {below: windows-server-2012-r2}}
+    then: {cluster.workgroup: false}
+    why: before Windows Server 2012 R2 every cluster is made in a domain
+    rank: 250
+
+  - when: {cluster.quorum: node-and-file-share-majority}
+    then: {cluster.witness.kind: file-share}
+    why: the quorum model names the witness
+    rank: 300
+
+  - when: {cluster.quorum: [node-and-disk-majority, disk-only]}
+    then: {cluster.witness.kind: disk}
+    why: the quorum model names the witness
+    rank: 300
+
+  - when: {cluster.witness.os.release: {present: true}}
+    then: {cluster.witness.kind: file-share}
+    why: a witness that is a server holds a share
+    rank: 300
+
+  - when: {cluster.service: mscs, cluster.witness.kind: [disk, cloud, none]}
+    then:
+      cluster.witness.on_dfs: none
+      cluster.witness.is_member: none
+      cluster.witness.in_domain: none
+      cluster.witness.same_forest: none
+      cluster.witness.os.release: none
+    why: only a witness that is a share has a server
+    rank: 300
+
+  - when: {hardware.catalog_listing: none, nodes.os.release: azure-local}
+    then: {cluster.components_certified: false}
+    why: the machines of Azure Local are certified by its catalogue
+    usual: true
+    rank: 330
+
+  - when: {nodes.cluster_disks: dynamic, nodes.os.release: {at_least: windows-server-2012}}
+    then: {nodes.storage_foundation: false}
+    why: who has it names it
+    usual: true
+    rank: 330
+
+  - when: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: {present: true}}
+    then: {nodes.cloud: none}
+    why: who knows the release of the hosts runs them
+    usual: true
+    rank: 330
+
+  - when: {cluster.witness.same_forest: false}
+    then: {cluster.witness.in_domain: true}
+    why: a witness of another forest is in a domain there
+    usual: true
+    rank: 370

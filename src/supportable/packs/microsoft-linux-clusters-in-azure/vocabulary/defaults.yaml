@@ -1,0 +1,20 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  - says: the central services of at most five systems
+    when:
+      workload.product: [sap-s4hana, sap-netweaver]
+      workload.instances: {present: true}
+      nodes.cloud: azure
+      nodes.os.release: {family: sles}
+    assume: {workload.instances: [1, 2, 3, 4, 5]}
+    why: Microsoft supports no more in one cluster.
+    source: SAP workload on Azure virtual machines, supported scenarios
+    rank: 310
+
+  - says: one instance of SAP HANA
+    when: {workload.product: sap-hana, cluster.service: pacemaker, nodes.cloud: azure}
+    assume: {workload.instances: 1}
+    why: Each guide sets up one SID; further databases are mostly its tenants.
+    source: our estimate
+    rank: 540

@@ -1,0 +1,47 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {workload.topology: [failover-cluster-instance, availability-group]}
+    then: {workload.product: sql-server}
+    why: only SQL Server has them
+    rank: 30
+
+  - when: {workload.release: {family: sql-server}}
+    then: {workload.product: sql-server}
+    why: the release is one of it
+    usual: true
+    rank: 50
+
+  - when: {workload.topology: [failover-cluster-instance, availability-group], nodes.domain_role: domain-controller}
+    then: {cluster.service: mscs}
+    why: only Windows has this, and SQL Server uses its clusters
+    usual: true
+    rank: 140
+
+  - when: {workload.topology: [failover-cluster-instance, availability-group], cluster.witness.on_dfs: true}
+    then: {cluster.service: mscs}
+    why: only Windows has this, and SQL Server uses its clusters
+    usual: true
+    rank: 140
+
+  - when: {workload.topology: [failover-cluster-instance, availability-group], cluster.storage_spaces_direct: true}
+    then: {cluster.service: mscs}
+    why: only Windows has this, and SQL Server uses its clusters
+    usual: true
+    rank: 140
+
+  - when: {workload.product: sql-server, workload.release: {at_least: sql-server-2017}}
+    then: {workload.service_pack: 0}
+    why: SQL Server has had no service packs since 2017
+    rank: 200
+
+  - when: {workload.topology: availability-group}
+    then: {cluster.shared_storage: none}
+    why: each replica of an availability group has its own disks
+    rank: 230
+
+  - when: {workload.basic_availability_group: true}
+    then: {workload.edition: standard}
+    why: only Standard edition has basic groups
+    usual: true
+    rank: 390

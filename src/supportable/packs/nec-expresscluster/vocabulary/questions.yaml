@@ -1,0 +1,3 @@
+# Where the issuer is involved.
+
+involved: {cluster.service: expresscluster, workload.release: "2019"}

@@ -1,0 +1,13 @@
+# What can be chosen when a fact is asked for.
+
+choices:
+  - field: workload.topology
+    when: {workload.product: oracle-database}
+    values: [real-application-clusters, failover-cluster-instance]
+    rank: 30
+
+  - field: workload.extended_support
+    when: {workload.product: oracle-database}
+    values: [none, extended-support]
+    none: no, nothing
+    rank: 10

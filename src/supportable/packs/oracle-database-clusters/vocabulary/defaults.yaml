@@ -1,0 +1,49 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  - says: the guests of RAC share storage
+    when: {workload.topology: real-application-clusters, nodes.hypervisor: {present: true}}
+    assume: {cluster.shared_storage: as-required}
+    why: Its installer insists on it, on other hypervisors as on vSphere.
+    source: Oracle Clusterware Administration and Deployment Guide
+    rank: 110
+
+  - says: Oracle RAC in Enterprise Edition
+    when: {workload.topology: real-application-clusters}
+    assume: {workload.edition: [enterprise, standard]}
+    why: From 19c on no other edition has it.
+    source: our estimate
+    rank: 460
+
+  - says: Oracle RAC at one site
+    when: {workload.topology: real-application-clusters}
+    assume: {cluster.geographically_dispersed: false}
+    why: Its nodes share their storage and their caches.
+    source: our estimate
+    rank: 460
+
+  - says: guests that Oracle lists for its own KVM
+    when:
+      nodes.os.release: {family: oracle-linux}
+      nodes.hypervisor: oracle-linux-kvm
+      workload.release: [oracle-database-12.1, oracle-database-18c, oracle-database-19c]
+    assume: {nodes.guest_listed: true, nodes.virtualisation_certified: true}
+    question: Does Oracle's table of certified virtualisation list this release of Oracle Linux as a guest?
+    if_so: Oracle's table lists this guest
+    why: Oracle has certified its KVM for these releases, RAC included. The copy that was read names Oracle Linux 7.
+    source: Oracle Database certified for Oracle Linux Virtualization; later guests by our estimate
+    rank: 460
+
+  - says: Oracle Database 19c reports the version 19
+    when: {workload.release: oracle-database-19c, nodes.os.release: [oracle-linux-9, rhel-9]}
+    assume: {workload.version: "19"}
+    why: The release update is asked for with the other updates.
+    source: the name of the release
+    rank: 500
+
+  - says: it serves production
+    when: {workload.product: oracle-database}
+    assume: {workload.production: true}
+    why: Who asks for support mostly asks for production.
+    source: our estimate
+    rank: 620

@@ -1,0 +1,8 @@
+# Facts that follow from other facts.
+
+derived:
+  - when: {workload.release: {family: postgresql}}
+    then: {workload.product: postgresql}
+    why: the release is one of it
+    usual: true
+    rank: 70

@@ -1,0 +1,9 @@
+# What the answer and the tools need to know of single products.
+
+minor_releases:
+  - family: rhel
+    name: RHEL
+    document: rhel-roadmap
+    table: standard
+    offers: [eus, update-services-for-sap]
+    editions: {for-sap: update-services-for-sap}

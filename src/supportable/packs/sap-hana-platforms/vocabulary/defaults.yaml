@@ -1,0 +1,39 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  - says: one scaled-out SAP HANA
+    when: {workload.topology: scale-out-system-replication, workload.instances: {present: true}}
+    assume: {workload.instances: 1}
+    why: SUSE does not support several SIDs there, and counts no instances.
+    source: Supported High Availability Solutions by SLES for SAP Applications, 2026-08-07
+    rank: 300
+
+  - says: SAP HANA replicates synchronously within the cluster
+    when: {workload.product: sap-hana, cluster.service: pacemaker}
+    assume: {replication.timing: synchronous}
+    why: An automatic takeover would lose data otherwise.
+    source: our estimate
+    rank: 450
+
+  - says: system replication of SAP HANA, scaled up, with the agents of the release
+    when: {workload.product: sap-hana, cluster.service: pacemaker}
+    assume: {workload.hana_agents: as-required, workload.topology: scale-up-system-replication}
+    why: The first configuration in each guide; who scales out says so.
+    source: our estimate
+    rank: 530
+
+  - says: the second site of SAP HANA serves the takeover alone
+    when: {workload.product: sap-hana, cluster.service: pacemaker}
+    assume: {workload.hana_scenario: performance-optimised}
+    question: Does the second site of SAP HANA run other systems, too (cost-optimised)?
+    if_so: the second site of SAP HANA serves the takeover alone
+    why: The first scenario in each guide. The other one is supported only in part, so it is asked.
+    source: our estimate
+    rank: 530
+
+  - says: SAP HANA 2.0
+    when: {workload.product: sap-hana, nodes.virtual: true}
+    assume: {workload.release: [sap-hana-2.0, sap-hana-1.0]}
+    why: Mainstream maintenance for 1.0 ended in June 2021.
+    source: our estimate
+    rank: 530

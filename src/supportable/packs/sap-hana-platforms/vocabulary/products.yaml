@@ -1,0 +1,5 @@
+# What the answer and the tools need to know of single products.
+
+impossible:
+  - when: {workload.product: sap-hana, nodes.os.release: {family: [windows, azure-local]}}
+  - when: {workload.product: sap-hana, cluster.service: [mscs, autostart]}

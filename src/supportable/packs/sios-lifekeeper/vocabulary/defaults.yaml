@@ -1,0 +1,18 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  - says: one version of LifeKeeper on all nodes
+    when: {cluster.service: lifekeeper}
+    assume: {nodes.cluster_stack_version: as-required}
+    why: They differ only during an upgrade.
+    source: our estimate
+    rank: 490
+
+  - says: LifeKeeper 9.9
+    when: {cluster.service: lifekeeper, nodes.os.release: [rhel-7, rhel-8, rhel-9]}
+    assume: {cluster.version: "9.9"}
+    question: Which version of LifeKeeper is it?
+    if_so: it is LifeKeeper 9.9
+    why: It is the latest whose list of systems could be read.
+    source: our estimate
+    rank: 490

@@ -1,0 +1,48 @@
+# What is assumed where nobody gave a fact.
+
+defaults:
+  - says: KVM or Xen on hosts that SUSE lists
+    when: {nodes.os.release: {family: sles}, nodes.hypervisor: [kvm, xen]}
+    assume: {nodes.guest_listed: true}
+    question: Do the hosts run SUSE Linux Enterprise Server, or does SUSE's YES database list them?
+    if_so: SUSE lists the hosts
+    why: SUSE lists KVM and Xen of its own hosts; guests of Proxmox VE and others see the same KVM, so it is asked.
+    source: SLES 15, Virtualization Guide, Supported host environments; that hosts are listed is our estimate
+    rank: 60
+
+  - says: less than 5 ms between the nodes
+    when: {cluster.service: pacemaker, cluster.round_trip_ms: {present: true}, nodes.os.release: {family: sles}}
+    assume: {cluster.round_trip_ms: [0, 1, 2, 3, 4]}
+    why: SUSE describes even its metro clusters by this latency, and is silent on more.
+    source: SLE HA 15, Administration Guide, Support of local, metro, and Geo clusters
+    rank: 290
+
+  - says: corosync as the distribution sets it up
+    when: {cluster.service: pacemaker, nodes.os.release: [sles-12, sles-15]}
+    assume: {cluster.transport: [udpu, udp]}
+    why: These releases have corosync 2, for which the guide knows unicast and multicast.
+    source: SLE HA 15, Administration Guide, Support of local, metro, and Geo clusters
+    rank: 360
+
+  - says: corosync as the distribution sets it up
+    when: {cluster.service: pacemaker, nodes.os.release: sles-16}
+    assume: {cluster.transport: knet}
+    why: Default of corosync 3.
+    source: SLE HA 16, Core concepts
+    rank: 360
+
+  - says: less than 5 ms between the sites
+    when: {cluster.service: pacemaker, nodes.os.release: {family: sles}, cluster.geographically_dispersed: true}
+    assume: {cluster.round_trip_ms: [1, 0, 2, 3, 4]}
+    question: How many milliseconds lie between the sites?
+    if_so: the sites are less than 5 ms apart
+    why: SUSE describes the metro clusters that it supports by this latency, and is silent on more.
+    source: SLE HA 15, Administration Guide, Support of local, metro, and Geo clusters
+    rank: 380
+
+  - says: Oracle's own hypervisor under Oracle Cloud
+    when: {nodes.os.release: {family: sles}, nodes.cloud: oracle-cloud}
+    assume: {nodes.hypervisor: [other, kvm, oracle-linux-kvm]}
+    why: Its hosts are neither SUSE's nor VMware's.
+    source: our estimate
+    rank: 400

@@ -1,0 +1,73 @@
+"""The tables `defaults` and `fewest_nodes` of the vocabularies: what the answer assumes where nobody gave a fact."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import Enum
+
+from supportable.errors import Place
+from supportable.facts.conditions import Condition
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.scopes import Known, fits
+from supportable.facts.tuples import NamedTuple
+from supportable.facts.vocabulary import ranked, table
+
+
+class AsRequired(Enum):
+    """The type of `AS_REQUIRED`."""
+
+    AS_REQUIRED = "as-required"
+
+
+AS_REQUIRED = AsRequired.AS_REQUIRED
+"""Whatever value the clauses accept, because the product's setup insists on it."""
+
+Usual = AsRequired | tuple[Value | _Absent, ...]
+"""The usual values of a field. The first is assumed."""
+
+
+class Default(NamedTuple):
+    """Values that are assumed where `when` holds.
+
+    With a `question` the assumption is often wrong and support depends on it: it is asked, and the headline says `if_so`.
+    `admits_exceptions`: `says` remains true where one of the fields is stated otherwise.
+    """
+
+    says: str
+    values: Mapping[str, Usual]
+    when: Condition
+    why: str
+    source: str
+    question: str
+    if_so: str
+    admits_exceptions: bool
+    rank: int
+    place: Place
+
+    def usual(self, field: str) -> tuple[Value | _Absent, ...]:
+        """Return the usual values of a field; none where any value will do that the clauses accept."""
+        values = self.values[field]
+        return () if isinstance(values, AsRequired) else values
+
+
+class NodeCount(NamedTuple):
+    """Where `when` holds there are at least `nodes` nodes; with `one_for_each`, as many as that field says, up to `nodes`."""
+
+    when: Condition
+    nodes: int
+    one_for_each: str
+
+
+def defaults() -> tuple[Default, ...]:
+    """Return the defaults in the order in which they are applied."""
+    return ranked("defaults")
+
+
+def fewest_nodes(known: Known) -> int:
+    """Return how many nodes a cluster is assumed to have where nobody counted them."""
+    counts = [1]
+    for entry in table("fewest_nodes"):
+        stated = known.get(entry.one_for_each, 0) if entry.one_for_each else entry.nodes
+        if isinstance(stated, int) and fits(entry.when, known):
+            counts.append(min(stated, entry.nodes))
+    return max(counts)

@@ -1,0 +1,85 @@
+"""The keys of a vocabulary that `policy/products.py` describes -> their entries."""
+
+from __future__ import annotations
+
+from supportable.facts.conditions import Condition
+from supportable.facts.fields import FIELDS
+from supportable.files.yaml_checks import Problems, one_of
+from supportable.files.yaml_nodes import Table
+from supportable.policy.parse_conditions import parse_scope
+from supportable.policy.parse_entries import families_of, field_of, names_of, number_of, table_entries, value_of
+from supportable.policy.parse_fields import mapping_of
+from supportable.policy.parse_values import flag_of, text_of, texts_of
+from supportable.policy.products import Candidates, ClusterService, MinorReleases, OtherSystem, ReleaseField
+
+_BOUGHT = "nodes.os.extended_support"
+
+
+def parse_candidates(file: Table, problems: Problems) -> list[Candidates]:
+    """Return the entries of `candidates`."""
+    found = []
+    for entry in table_entries(file, "candidates", ("field", "when", "values", "families", "rank"), problems):
+        field = field_of(entry, problems)
+        values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
+        if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
+            problems.say("candidates are named values of a field", entry.place, "list them under `values` or `families`")
+        found.append(Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems)))
+    return found
+
+
+def parse_cluster_services(file: Table, problems: Problems) -> list[ClusterService]:
+    """Return the entries of `cluster_services`."""
+    return [
+        ClusterService(
+            id=one_of(text_of(entry, "id", problems), FIELDS["cluster.service"].values, entry, "id", problems),
+            built_in=flag_of(entry, "built_in", problems),
+            kept_by_plans=flag_of(entry, "kept_by_plans", problems),
+        )
+        for entry in table_entries(file, "cluster_services", ("id", "built_in", "kept_by_plans"), problems)
+    ]
+
+
+def parse_other_systems(file: Table, problems: Problems) -> list[OtherSystem]:
+    """Return the entries of `other_systems`; without `words` the name is looked for."""
+    found = []
+    for entry in table_entries(file, "other_systems", ("name", "words"), problems):
+        name = text_of(entry, "name", problems)
+        found.append(OtherSystem(name, tuple(filter(None, texts_of(entry, "words", problems))) or (name,)))
+    return found
+
+
+def parse_release_fields(file: Table, problems: Problems) -> list[ReleaseField]:
+    """Return the entries of `release_fields`."""
+    entries = table_entries(file, "release_fields", ("field", "name"), problems)
+    return [ReleaseField(field_of(entry, problems), text_of(entry, "name", problems)) for entry in entries]
+
+
+def parse_minor_releases(file: Table, problems: Problems) -> list[MinorReleases]:
+    """Return the entries of `minor_releases`."""
+    return [
+        MinorReleases(
+            family=one_of(text_of(entry, "family", problems), FIELDS["nodes.os.release"].family_names, entry, "family", problems),
+            name=text_of(entry, "name", problems),
+            document=text_of(entry, "document", problems),
+            table=text_of(entry, "table", problems),
+            offers=names_of(entry, "offers", _BOUGHT, problems),
+            editions=_included_offers(entry, problems),
+        )
+        for entry in table_entries(file, "minor_releases", ("family", "name", "document", "table", "offers", "editions"), problems)
+    ]
+
+
+def _included_offers(entry: Table, problems: Problems) -> dict[str, str]:
+    editions = mapping_of(entry, "editions", problems)
+    pairs = editions.pairs if editions else []
+    return {str(value_of("nodes.os.edition", key, problems)): str(value_of(_BOUGHT, node, problems)) for key, node in pairs}
+
+
+def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
+    """Return the conditions of `impossible`."""
+    found = []
+    for entry in table_entries(file, "impossible", ("when",), problems):
+        if entry.get("when") is None:
+            problems.say("`when` is missing", entry.place, "write the facts that do not go together")
+        found.append(parse_scope(entry, "when", problems))
+    return found

@@ -1,0 +1,87 @@
+"""The keys `involved`, `questions`, `node_differences`, `not_covered` and `ask_first` of a vocabulary -> their entries."""
+
+from __future__ import annotations
+
+from supportable.facts.conditions import Any
+from supportable.facts.fields import FIELDS
+from supportable.files.yaml_checks import Problems, near, place_of
+from supportable.files.yaml_nodes import Table
+from supportable.policy.parse_conditions import NEVER, parse_scope
+from supportable.policy.parse_entries import check_places, field_of, fields_of, number_of, table_entries, value_of
+from supportable.policy.parse_values import flag_of, optional_text, text_of
+from supportable.policy.required_questions import FieldQuestion, Involvement, Needed, NotCovered
+from supportable.policy.sayings import PLACES, unknown_places
+
+_FIELD_LISTS = ("requires", "requires_any", "reads", "reads_any")
+_KEYS = ("id", "when", "text", "why", *_FIELD_LISTS, "life_cycle", "fine", "ends", "system", "by_product", "rank")
+
+
+def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involvement]:
+    """Return where the pack's issuer is involved, if the file says so."""
+    if file.get("involved") is None:
+        return []
+    when = parse_scope(file, "involved", problems)
+    return [Involvement(issuer, () if when == NEVER else when.parts if isinstance(when, Any) else (when,))]
+
+
+def parse_questions(file: Table, problems: Problems) -> list[Needed]:
+    """Return the entries of `questions`."""
+    return [_question(entry, problems) for entry in table_entries(file, "questions", _KEYS, problems)]
+
+
+def _question(entry: Table, problems: Problems) -> Needed:
+    for key in ("text", "fine", "ends"):
+        for name in unknown_places(optional_text(entry, key) or ""):
+            hint = near(name, (*FIELDS, *PLACES), f"use a field, or one of {', '.join(PLACES)}")
+            problems.say(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
+    if not any(entry.get(key) for key in _FIELD_LISTS):
+        problems.say("any requirement would answer this question", entry.place, f"name its fields under one of {', '.join(_FIELD_LISTS)}")
+    return Needed(
+        id=text_of(entry, "id", problems),
+        question=text_of(entry, "text", problems),
+        why=text_of(entry, "why", problems),
+        when=parse_scope(entry, "when", problems),
+        requires=fields_of(entry, "requires", problems),
+        reads=fields_of(entry, "reads", problems),
+        reads_any=fields_of(entry, "reads_any", problems),
+        requires_any=fields_of(entry, "requires_any", problems),
+        life_cycle=None if entry.get("life_cycle") is None else flag_of(entry, "life_cycle", problems),
+        fine=optional_text(entry, "fine") or "",
+        ends=optional_text(entry, "ends") or "",
+        system=flag_of(entry, "system", problems),
+        by_product=flag_of(entry, "by_product", problems),
+        rank=number_of(entry, "rank", problems),
+    )
+
+
+def parse_node_differences(file: Table, problems: Problems) -> list[FieldQuestion]:
+    """Return the entries of `node_differences`."""
+    return _field_questions(file, "node_differences", problems)
+
+
+def parse_ask_first(file: Table, problems: Problems) -> list[FieldQuestion]:
+    """Return the entries of `ask_first`."""
+    return _field_questions(file, "ask_first", problems)
+
+
+def _field_questions(file: Table, key: str, problems: Problems) -> list[FieldQuestion]:
+    return [
+        FieldQuestion(
+            field=field_of(entry, problems),
+            text=text_of(entry, "text", problems),
+            when=parse_scope(entry, "when", problems),
+            rank=number_of(entry, "rank", problems),
+        )
+        for entry in table_entries(file, key, ("field", "when", "text", "rank"), problems)
+    ]
+
+
+def parse_not_covered(file: Table, problems: Problems) -> list[NotCovered]:
+    """Return the entries of `not_covered`."""
+    found = []
+    for entry in table_entries(file, "not_covered", ("field", "value", "text"), problems):
+        field, node = field_of(entry, problems), entry.get("value")
+        check_places(entry, "text", ("value",), problems)
+        value = value_of(field, node, problems) if field and node is not None else None
+        found.append(NotCovered(field, value, text_of(entry, "text", problems)))
+    return found

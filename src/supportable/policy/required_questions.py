@@ -1,0 +1,87 @@
+"""The tables `involved`, `questions`, `node_differences` and `not_covered`: who must answer what before anything is called supported.
+
+Where no clause answers a question, the answer names the question: silence of the documents is never support.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from supportable.facts.conditions import Condition
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.tuples import NamedTuple
+from supportable.facts.vocabulary import per_catalogue, ranked, table
+
+
+class Involvement(NamedTuple):
+    """An issuer is involved where one of these conditions holds for known facts."""
+
+    issuer: str
+    alternatives: tuple[Condition, ...]
+
+
+class Needed(NamedTuple):
+    """A question that must be answered where `when` holds. Of several with one id the first that applies counts.
+
+    A clause answers it that applies, holds, and `requires` all of these fields or one of `requires_any`, or reads all of `reads`, or one of
+    `reads_any`; or that names the question in its own `answers`. `life_cycle`: whether it has to come from life-cycle documents. `fine` is
+    said where the answer is yes, `ends` on the last day of it. `system`: it is left out where the system's maker is not asked.
+    `by_product`: documents answer it product by product, so their silence on the product is a gap of its own.
+    """
+
+    id: str
+    question: str
+    why: str
+    when: Condition
+    requires: tuple[str, ...]
+    reads: tuple[str, ...]
+    reads_any: tuple[str, ...]
+    requires_any: tuple[str, ...]
+    life_cycle: bool | None
+    fine: str
+    ends: str
+    system: bool
+    by_product: bool
+    rank: int
+
+
+class FieldQuestion(NamedTuple):
+    """A question about one field, and where it is asked."""
+
+    field: str
+    text: str
+    when: Condition
+    rank: int
+
+
+class NotCovered(NamedTuple):
+    """How to ask whether a value of a field is supported; without `value`, any value. `text` may contain `{value}`."""
+
+    field: str
+    value: Value | _Absent | None
+    text: str
+
+
+@per_catalogue
+def involved_issuers() -> Mapping[str, tuple[Condition, ...]]:
+    """Return where each issuer is involved. One that is missing here is involved wherever one of its clauses surely applies."""
+    found: dict[str, tuple[Condition, ...]] = {}
+    for entry in table("involved"):
+        found[entry.issuer] = (*found.get(entry.issuer, ()), *entry.alternatives)
+    return found
+
+
+def required_questions() -> tuple[Needed, ...]:
+    """Return the questions in the order in which an answer lists them."""
+    return ranked("questions")
+
+
+def node_differences() -> tuple[FieldQuestion, ...]:
+    """Return the fields in which nodes seldom differ: where they are known to, a requirement that compares them has to apply."""
+    return ranked("node_differences")
+
+
+def not_covered_text(field: str, value: Value | _Absent) -> str | None:
+    """Return the question whether a value is supported, where a vocabulary has one."""
+    entries: list[NotCovered] = [entry for entry in table("not_covered") if entry.field == field]
+    return next((entry.text for wanted in (value, None) for entry in entries if entry.value == wanted), None)
