@@ -12,6 +12,7 @@ from typing import NamedTuple
 from supportable.authoring import flaws_report
 from supportable.authoring.clause_flaws import clause_flaws, disagreements
 from supportable.authoring.dead_ends import dead_ends
+from supportable.authoring.default_flaws import default_flaws
 from supportable.authoring.flaws import NOTE, Flaw
 from supportable.authoring.flaws_report import Checked, Compared, Ending
 from supportable.authoring.left_behind import left_behind
@@ -24,6 +25,7 @@ from supportable.authoring.work_lists import load_work_lists
 from supportable.facts.vocabulary import latest
 from supportable.plan.make import load_model, planner_for
 from supportable.policy.clauses import Pack, select
+from supportable.policy.defaults import defaults
 from supportable.policy.load import of_each
 from supportable.policy.pack_files import BASE, SHIPPED, pack_folders
 from supportable.policy.packs import load_pack, load_upkeep
@@ -101,7 +103,7 @@ def _checked(pack: Pack, folder: Path) -> Checked:
     run = run_examples(pack)
     left = tuple(to_do(pack, load_work_lists(folder)))
     flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(with_tested_topics(pack)).flaws]
-    flaws += [*_wordless(pack), *missing_examples(pack)]
+    flaws += [*_wordless(pack), *missing_examples(pack), *default_flaws(folder.absolute().name, defaults())]
     # What leads to a tier may be among the sentences that nobody has come to yet.
     flaws = [one._replace(severity=NOTE) if left and one.kind == "no clause leads there" else one for one in flaws]
     return Checked(
