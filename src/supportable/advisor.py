@@ -20,7 +20,6 @@ from supportable.answer.parts import Answer, Rule
 from supportable.ask.next_question import NextQuestion, questions_left
 from supportable.ask.reply import reply
 from supportable.ask.start_file import asked_in_a_file, start_file
-from supportable.ask.unread import minding_words
 from supportable.checking import judge_prepared, render, with_packs
 from supportable.errors import UsageError
 from supportable.evidence.plain_values import Answers, deployment_from, with_answers
@@ -69,7 +68,7 @@ class Advice(NamedTuple):
 
     def deployment_file(self, file: str = "cluster.yaml") -> str:
         """Return a deployment file (YAML) of what is known, with the questions that are left as comments; `file` is its name."""
-        return start_file(self.judgement.deployment, asked_in_a_file(self.judgement), file)
+        return start_file(self.judgement.deployment, asked_in_a_file(self.judgement), file, partial=True)
 
 
 class Advisor:
@@ -130,7 +129,7 @@ class Advisor:
             facts = Reading(facts if isinstance(facts, Deployment) else deployment_from(facts), (), ())
         reading = facts._replace(deployment=with_answers(facts.deployment, given))
         judgement = judge_prepared(with_packs(reading, self._packs(question), question), question, issuers=issuers)
-        return _advice(judgement._replace(answer=minding_words(judgement.answer or answer_of(judgement), judgement)), given)
+        return _advice(judgement, given)
 
     def _of_day(self, as_of: str | None, known: str | None) -> Question:
         today = time.strftime("%Y-%m-%d")

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import pytest
+from supportable.ask.practices.sql_server_releases import UPGRADES
 
 from shipped import shipped_packs
 from supportable import Advisor
-from supportable.ask.practices.sql_server_releases import UPGRADES
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()

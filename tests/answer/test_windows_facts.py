@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 
 import pytest
+from supportable.ask.windows_words import above
 
 from supportable import Advisor
-from supportable.ask.windows_words import above
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()

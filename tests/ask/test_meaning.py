@@ -7,9 +7,9 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from supportable.ask.hearing import hear
 
 from supportable import Advisor
-from supportable.ask.hearing import hear
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()

@@ -6,11 +6,11 @@ import json
 
 import jsonschema
 import pytest
-
-from supportable import Advisor
 from supportable.ask.everyday_words import EVERYDAY
 from supportable.ask.hearing import hear
 from supportable.ask.weight import is_turning
+
+from supportable import Advisor
 from supportable.authoring.schemas import schema
 
 DAY = "2026-12-18"

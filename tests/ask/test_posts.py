@@ -7,9 +7,9 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from supportable.ask.hearing import TEXT_MAX
 
 from supportable import Advisor
-from supportable.ask.hearing import TEXT_MAX
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()

@@ -5,11 +5,11 @@ from __future__ import annotations
 import os
 
 import pytest
+from supportable.answer.when import FAMILY
+from supportable.ask.hearing import deployment_of_words
 
 from shipped import shipped_packs
 from supportable import Advisor
-from supportable.answer.when import FAMILY
-from supportable.ask.hearing import deployment_of_words
 from supportable.ask.practices import SIZED, SUBJECTS
 from supportable.ask.reply import reply
 from supportable.facts.fields import FIELDS

@@ -90,6 +90,7 @@ def problem_of(failure: Failure, looks: Looks) -> Problem:
         document=f"{document.title}, {clause.citation.section}",
         address=document.address,
         where=tuple(_where(reads)),
+        part_of=clause.part_of,
     )
 
 

@@ -37,6 +37,11 @@ def _said(answer: Answer) -> str:
     if answer.status == OPEN and answer.findings:
         first = answer.findings[0]
         return f"{first.text.rstrip('.')}, unless {first.unless}"
+    left = [f"`{words.partition(' (')[0]}`" for words in answer.not_understood]
+    if answer.status == OPEN and left and all(asked.fields in {assumed.fields for assumed in answer.assumed} for asked in answer.questions):
+        return (
+            f"Open: {_few(left)} {'was' if len(left) == 1 else 'were'} not recognised and could change the result; no other problem found"
+        )
     if answer.status == OPEN:
         first_question = answer.questions[0].text if answer.questions else "see what is open"
         return f"Open until one thing is known: {first_question}" if len(answer.questions) < 2 else f"Open: {first_question}"
@@ -49,7 +54,6 @@ def _said(answer: Answer) -> str:
     by += f" only through {joined(list(answer.bought))}" if answer.bought else ""
     by += ", by waiver" if any(one.by_waiver for one in answer.fine) else ""
     # What was not understood may be what the question is about.
-    left = [f"`{one.partition(' (')[0]}`" for one in answer.not_understood]
     but = f", but {_few(left)} {'was' if len(left) == 1 else 'were'} not understood" if left else ""
     but += "".join(f"; {one}" for one in answer.caveats)
     if not conditions:

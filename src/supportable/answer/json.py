@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from supportable.answer.parts import Answer, Asked, Assumed, Problem, Rule
+from supportable.answer.parts import ONE_SYSTEM, Answer, Asked, Assumed, Problem, Rule
 from supportable.facts.fact import ABSENT
 
 
@@ -17,6 +17,7 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "only_rule": answer.only_rule,
         "silent": [one._asdict() for one in answer.silent],
         "looked_for": list(answer.looked_for),
+        "about": answer.about if answer.about != ONE_SYSTEM else None,
         "contradictions": [one._asdict() for one in answer.contradictions],
     }
     return {

@@ -44,7 +44,7 @@ from supportable.answer.whatever import application_in_doubt, surely_failing
 from supportable.evidence.names import issuer_name
 from supportable.facts.conditions import Is, Order, Present, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Value, _Absent
+from supportable.facts.fact import ABSENT, ASKED, Value, _Absent
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, TRUE, Compiled
 from supportable.policy.defaults import AS_REQUIRED, Default
@@ -129,7 +129,12 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     if found.not_covered:
         made = made._replace(status=NOT_COVERED, not_covered=found.not_covered)
         return made if brief else with_silence(made, ground.looked_for, deployment=ground.known, fields=found.about, silent=found.silent)
-    return made._replace(status=OPEN if waiting or found.lacking else SUPPORTED)
+    return made._replace(status=OPEN if waiting or found.lacking or _has_unread_words(whole) else SUPPORTED)
+
+
+def _has_unread_words(deployment: Deployment) -> bool:
+    """Return whether somebody said something that gave no fact. It may be the point, so the answer is no yes."""
+    return any(not words.fields and words.source.file == ASKED for words in deployment.words)
 
 
 def _most_shared_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:

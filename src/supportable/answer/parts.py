@@ -8,6 +8,8 @@ from supportable.facts.tuples import NamedTuple
 SUPPORTED, LIMITED, NOT_SUPPORTED, OPEN, NOT_COVERED = "supported", "limited", "not-supported", "open", "not-covered"
 VERDICT, RULES, PROCESS = "verdict", "rules", "process"
 """The kinds of reply: a judgement of facts, the closest rules without one, or what a vendor's support does."""
+ONE_SYSTEM, SEVERAL, POINT = "system", "systems", "point"
+"""What a verdict is about: one system, all the systems that a question may mean, or one point whatever the system."""
 
 
 class Where(NamedTuple):
@@ -31,6 +33,12 @@ class Problem(NamedTuple):
     document: str
     address: str
     where: tuple[Where, ...]
+    part_of: str = ""
+
+    @property
+    def rule(self) -> str:
+        """The clause as search knows it: one about a topic by the clause that it is part of."""
+        return self.part_of or self.clause
 
 
 class Fine(NamedTuple):
@@ -149,6 +157,7 @@ class Answer(NamedTuple):
     """The clause of `passages` that a verdict shows first, because the question is about it."""
     only_rule: str | None = None
     """The clause that the status is about, where one rule alone was checked."""
+    about: str = ONE_SYSTEM
 
     @property
     def matters(self) -> tuple[tuple[Problem, ...], ...]:

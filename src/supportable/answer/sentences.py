@@ -8,7 +8,7 @@ from supportable.answer.suppose import UNNAMED, is_supposed
 from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Known, Value, _Absent
+from supportable.facts.fact import ABSENT, QUESTION, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, written_question
 from supportable.policy.evaluate import Evaluation, Read
 from supportable.policy.required_questions import not_covered_text
@@ -95,7 +95,9 @@ class Places:
         if place == "end":
             return day_in_words(self.end) if self.end else None
         if place == "nodes":
-            return nodes_named(one.item for one in self.reads if one.item is not None and one.field.startswith("nodes"))
+            # The nodes of a question have no names, and their numbers tell its asker nothing.
+            named = self.reads if self.deployment.name != QUESTION else ()
+            return nodes_named(read.item for read in named if read.item is not None and read.field.startswith("nodes"))
         # "Azure", not "Azure 2025": a version that was only supposed is not named.
         if place == "nodes.hypervisor_version" and all(is_supposed(one.fact(place)) for one in self.deployment.listing("nodes").items):
             return None

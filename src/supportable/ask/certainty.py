@@ -5,17 +5,22 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.answer.coverage import NAMING, fields_required, is_life_cycle
+from supportable.answer.ground import ground_of
 from supportable.answer.other_systems import other_systems
-from supportable.answer.parts import NOT_COVERED, OPEN, Answer, Problem
+from supportable.answer.parts import NOT_COVERED, ONE_SYSTEM, OPEN, SUPPORTED, Answer, Problem
 from supportable.answer.questions import IDENTITY
-from supportable.ask.hearing import Heard
+from supportable.answer.settle import settle
 from supportable.ask.posts import asks, sentences_of
+from supportable.ask.reading import Parsed, stated_facts
 from supportable.facts.deployment import Deployment
-from supportable.policy.clauses import Clause, Pack, fields_in
-from supportable.policy.compile import Compiled
+from supportable.facts.fact import ABSENT
+from supportable.facts.fields import FIELDS, topics_in
+from supportable.policy.clauses import Clause, Pack, fields_in, fields_read
+from supportable.policy.compile import TRUE, UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled
 from supportable.search.index import Index
 from supportable.search.query import Query, word_list, words_of
 from supportable.search.ranking import Found, Hit
+from supportable.verdict.judge import Judgement
 
 CLOSEST = 5
 BEYOND = 0.4
@@ -24,35 +29,61 @@ BEYOND = 0.4
 _IDENTITY = frozenset(question.field for question in IDENTITY)
 
 
-def is_recognised(engine: Answer, heard: Heard, found: Found, index: Index) -> bool:
+def is_recognised(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
     """Return whether all that is asked was recognised, so that the engine's answer is the answer to it."""
-    stated = [words.words for words in heard.deployment.words if words.fields and words.words in heard.text]
-    if (engine.not_understood and not _names_an_uncovered_system(engine, heard)) or not (stated or engine.findings or engine.fine):
+    stated = [words.words for words in parsed.deployment.words if words.fields and words.words in parsed.text]
+    if (engine.not_understood and not _names_an_uncovered_system(engine, parsed)) or not (stated or engine.findings or engine.fine):
         return False
-    if any(_is_misread(finding, heard, found, index) for finding in engine.findings):
+    if any(_is_misread(finding, parsed, found, index) for finding in engine.findings):
         return False
-    asking = [sentence for sentence in sentences_of(heard.text) if asks(sentence)]
+    asking = [sentence for sentence in sentences_of(parsed.text) if asks(sentence)]
     # A bare description may be asked which system it runs on. A question may not: that is rarely its point.
     if engine.status == OPEN and any(question.fields[0] in _IDENTITY for question in engine.questions):
-        return not asking and not heard.passed_over and not found.query.is_story
+        return not asking and not parsed.passed_over and not found.query.is_story
     # "Is that supported?" may point at any word of the story, so none may have been passed over.
-    return not (found.query.is_story and heard.passed_over) or any(words in sentence for words in stated for sentence in asking)
+    return not (found.query.is_story and parsed.passed_over) or any(words in sentence for words in stated for sentence in asking)
 
 
-def _names_an_uncovered_system(engine: Answer, heard: Heard) -> bool:
+def _names_an_uncovered_system(engine: Answer, parsed: Parsed) -> bool:
     """Whether the only words that gave no fact are the name and release of a system that the engine knows no policy for."""
-    left = [words for words in heard.deployment.words if not words.fields and not words.words[:1].isdigit()]
+    left = [words for words in parsed.deployment.words if not words.fields and not words.words[:1].isdigit()]
     return engine.status == NOT_COVERED and bool(left) and all(other_systems(Deployment("", words=(words,))) for words in left)
 
 
-def asks_beyond(engine: Answer, heard: Heard, found: Found, index: Index) -> bool:
-    """Return whether the closest rule is not the engine's, and was found mostly by words that gave no fact: then it is the point."""
-    used = {finding.clause for finding in engine.findings} | {fine.clause for fine in engine.fine}
-    best = _best_for_the_products(found)
-    if best is None or best.rule.clause in used or not any(map(asks, sentences_of(heard.text))):
+def leaves_the_point(engine: Answer, judgement: Judgement) -> bool:
+    """Return whether a yes says nothing about something that the question names.
+
+    That is a feature that no clause reads, or doing without a topic that clauses only allow. In a deployment file neither is a question.
+    """
+    stated = stated_facts(judgement.deployment) if engine.status == SUPPORTED else {}
+    features = [
+        words
+        for words in judgement.deployment.words
+        if any(stated.get(field) and value is not ABSENT and FIELDS[field].feature for field, value in words.fields)
+    ]
+    rules = (rule for verdict in judgement.verdicts for compiled in verdict.packs for rule in compiled.pack.topic_rules)
+    denied = {topic for topic in topics_in(stated) if stated[topic] is False}
+    if denied and not denied <= {topic for rule in rules if rule.caps for topic in rule.uses}:
+        return True
+    if not features:
         return False
-    accounted = set(words_of(" ".join(words.words for words in heard.deployment.words))) | word_list("verdict")
-    left = [word for word in found.query.words if word not in accounted and word in words_of(heard.text)]
+    # Where releases were tried, a clause that may apply is enough.
+    codes = (TRUE,) if engine.about == ONE_SYSTEM else (TRUE, UNKNOWN, UNKNOWN_BUT_HARMLESS)
+    judged = [judged for judged in settle(ground_of(judgement)).judged if judged.code in codes]
+    read = {field for clause, pack, _ in judged for field in fields_read(clause, pack.matrices)} - set(NAMING)
+    return any(read.isdisjoint(dict(words.fields)) for words in features)
+
+
+def asks_beyond(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
+    """Return whether the closest rule is not the engine's, and was found mostly by words that gave no fact: then it is the point."""
+    used = {finding.rule for finding in engine.findings} | {
+        id_ for fine in engine.fine for id_ in (fine.clause, fine.clause.rpartition(".")[0])
+    }
+    best = _best_for_the_products(found)
+    if best is None or best.rule.clause in used or not any(map(asks, sentences_of(parsed.text))):
+        return False
+    accounted = set(words_of(" ".join(words.words for words in parsed.deployment.words))) | word_list("verdict")
+    left = [word for word in found.query.words if word not in accounted and word in words_of(parsed.text)]
     return index.scores(left).get(best.number, 0.0) > BEYOND * best.score
 
 
@@ -61,44 +92,49 @@ def _best_for_the_products(found: Found) -> Hit | None:
     return next((hit for hit in found.hits[:1] if hit.rule.applies and not hit.entry.features), None)
 
 
-def trusted_findings(engine: Answer, heard: Heard, found: Found, *, compiled: Sequence[Compiled], index: Index) -> tuple[Problem, ...]:
+def trusted_findings(engine: Answer, parsed: Parsed, found: Found, *, compiled: Sequence[Compiled], index: Index) -> tuple[Problem, ...]:
     """Return the findings that stand although the text was only partly recognised."""
     clauses = {clause.id: (clause, pack.pack) for pack in compiled for clause in pack.pack.clauses}
+    engine = engine._replace(findings=tuple(finding for finding in engine.findings if finding.clause in clauses))
     if found.query.is_story:
-        unread = set(words_of(" ".join((*engine.not_understood, *heard.passed_over))))
-        return tuple(finding for finding in engine.findings if _is_described(finding, *clauses[finding.clause], heard, found.query, unread))
+        unread = set(words_of(" ".join((*engine.not_understood, *parsed.passed_over))))
+        return tuple(
+            finding for finding in engine.findings if _is_described(finding, *clauses[finding.clause], parsed, found.query, unread)
+        )
     return tuple(
-        finding for finding in engine.findings if is_life_cycle(clauses[finding.clause][1]) or not _is_misread(finding, heard, found, index)
+        finding
+        for finding in engine.findings
+        if is_life_cycle(clauses[finding.clause][1]) or not _is_misread(finding, parsed, found, index)
     )
 
 
-def _is_described(finding: Problem, clause: Clause, pack: Pack, heard: Heard, query: Query, unread: set[str]) -> bool:
+def _is_described(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
     """Whether a story states, of the writer's own system, the facts that fail a requirement. A topic that it mentions is no fact."""
     decisive = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
-    if clause.kind != "requirement" or not all(map(query.is_certain, decisive)):
+    if clause.kind != "requirement" or clause.part_of or not all(map(query.is_certain, decisive)):
         return False
     describing = [
         sentence
-        for sentence in sentences_of(heard.text)
+        for sentence in sentences_of(parsed.text)
         if (is_life_cycle(pack) or not asks(sentence))
         and (unread.isdisjoint(words_of(sentence)) or not word_list("own").isdisjoint(words_of(sentence)))
     ]
-    written = [place.words for place in finding.where if place.words and place.words in heard.text]
+    written = [place.words for place in finding.where if place.words and place.words in parsed.text]
     return bool(written) and all(any(words in sentence for sentence in describing) for words in written)
 
 
-def _is_misread(finding: Problem, heard: Heard, found: Found, index: Index) -> bool:
+def _is_misread(finding: Problem, parsed: Parsed, found: Found, index: Index) -> bool:
     """Whether a finding rests on a bare noun that was said of something else: a NAS that holds a witness holds no databases.
 
     That is so where the closest rules all share a subject that the finding's rule lacks, and one of the first two has that noun, too.
     """
     query, closest = found.query, found.hits[:CLOSEST]
-    names = {words.words for words in heard.deployment.words if any(field in NAMING for field, _ in words.fields)}
+    names = {words.words for words in parsed.deployment.words if any(field in NAMING for field, _ in words.fields)}
     cause = set(words_of(" ".join(place.words or "" for place in finding.where if place.words not in names))) - word_list("stop")
     is_mention = len(cause) == 1 and all(word.isalpha() and word in (*query.words, *query.name_words) for word in cause)
-    if not is_mention or not any(map(asks, sentences_of(heard.text))) or any(hit.rule.clause == finding.clause for hit in closest):
+    if not is_mention or not any(map(asks, sentences_of(parsed.text))) or any(hit.rule.clause == finding.rule for hit in closest):
         return False
     having = {term: index.scores((term,)).keys() for term in {*query.words, *query.name_words, *query.synonyms} - word_list("verdict")}
-    own = index.numbers((finding.clause,))
+    own = index.numbers((finding.rule,))
     other_subject = any(rules.isdisjoint(own) and all(hit.number in rules for hit in closest) for rules in having.values())
     return other_subject and any(hit.rule.applies and all(hit.number in having.get(word, ()) for word in cause) for hit in closest[:2])

@@ -17,7 +17,7 @@ from supportable.answer.make import QUESTIONS_MAX
 from supportable.answer.parts import NOT_COVERED, OPEN, SUPPORTED, VERDICT, Answer, Asked, Assumed, Fine
 from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import question_of
-from supportable.ask.hearing import Heard
+from supportable.ask.reading import Parsed
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_name
 from supportable.evidence.plain_values import UNNAMED_NODES, Answers, with_answers
@@ -38,14 +38,14 @@ _QUESTIONS = {question.field: question.question for question in IDENTITY if not 
 
 
 def judge_rule(
-    clause_id: str, heard: Heard, reply: Answer, *, query: Query, compiled: Sequence[Compiled], question: Question, given: Answers
+    clause_id: str, parsed: Parsed, reply: Answer, *, query: Query, compiled: Sequence[Compiled], question: Question, given: Answers
 ) -> Judgement:
     """Return the judgement of one rule, for the facts that the text states and those `given`.
 
     `reply` is the reply to the text alone, with this rule as its only passage.
     """
     pack, clause = _find(clause_id, compiled, reply, question.as_of)
-    stated = with_answers(_stated(heard, query if reply.kind != VERDICT else None), given)
+    stated = with_answers(_stated(parsed, query if reply.kind != VERDICT else None), given)
     deployment = stated if _counts_nodes(clause, pack) else _with_all_nodes(stated)
     judged = Ground(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
     read = fields_read(clause, pack.pack.matrices)
@@ -64,7 +64,7 @@ def judge_rule(
 def with_asked_rule(judgement: Judgement) -> Judgement:
     """Return a verdict in which the closest rule leads what is in order, if it is met by a fact that the question states."""
     answer = judgement.answer
-    if answer is None or not answer.passages or any(finding.clause == answer.passages[0].clause for finding in answer.findings):
+    if answer is None or not answer.passages or any(finding.rule == answer.passages[0].clause for finding in answer.findings):
         return judgement
     rule = answer.passages[0]
     stated = {field for words in judgement.deployment.words for field, _ in words.fields if field not in NAMING}
@@ -92,19 +92,19 @@ def _find(clause_id: str, compiled: Sequence[Compiled], reply: Answer, as_of: st
     raise UsageError(f"unknown rule `{clause_id}`", None, f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
 
 
-def _stated(heard: Heard, query: Query | None) -> Deployment:
+def _stated(parsed: Parsed, query: Query | None) -> Deployment:
     """Return the facts that words of the text state; with a query, without those for which it names several values."""
 
     def written(sources: Sequence[Source]) -> bool:
-        return any(source.place and source.place in heard.text for source in sources)
+        return any(source.place and source.place in parsed.text for source in sources)
 
     def kept(facts: Mapping[str, Fact]) -> dict[str, Fact]:
         return {field: fact for field, fact in facts.items() if written(fact.sources) and (query is None or query.is_certain(field))}
 
-    nodes = heard.deployment.listing("nodes")
+    nodes = parsed.deployment.listing("nodes")
     items = tuple(Item(node.name, kept(node.facts), values_of(kept(node.facts))) for node in nodes.items)
     listing = nodes._replace(items=items) if written(nodes.sources) else Listing(items)
-    return derive(deployment_of(heard.deployment.name, kept(heard.deployment.facts), {**heard.deployment.listings, "nodes": listing}))
+    return derive(deployment_of(parsed.deployment.name, kept(parsed.deployment.facts), {**parsed.deployment.listings, "nodes": listing}))
 
 
 def _counts_nodes(clause: Clause, pack: Compiled) -> bool:

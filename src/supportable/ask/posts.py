@@ -8,7 +8,6 @@ _PERSON = r"(?-i:[A-Z][a-zäöüé]+)"
 _AROUND = re.compile(
     r"(?i)<?\b(?:https?://|www\.)[^\s>)]*[^\s>).,?!]>?|(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+"
     r"|\[(?:solved|resolved|closed|duplicate|question|help|gelöst)\]|^(?:(?:re|fwd?|aw|wg|q|subject|solved): ?)+"
-    r"| [-|] (?:Microsoft Q&A|Server Fault|Stack Overflow|Red Hat Customer Portal|Database Administrators Stack Exchange)"
     rf"|^(?:hi|hello|hey|dear|hallo) {_PERSON}[,!]"
     r"|(?<=[.?!] )(?:(?:best|kind|warm|many|viele) )?(?:regards|thanks(?: in advance)?|thank you|cheers|sincerely|grüße|gruß|danke)"
     rf"[,!.]? {_PERSON}(?: {_PERSON})?\.?$"

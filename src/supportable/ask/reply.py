@@ -9,17 +9,17 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES, Answer, Problem, Rule
-from supportable.ask.alternatives import alternatives_in
-from supportable.ask.ask import answer_heard
-from supportable.ask.certainty import asks_beyond, is_recognised, trusted_findings
-from supportable.ask.hearing import Heard, hear
+from supportable.ask.certainty import asks_beyond, is_recognised, leaves_the_point, trusted_findings
 from supportable.ask.one_rule import judge_rule, with_asked_rule
-from supportable.ask.releases import SYSTEM
+from supportable.ask.reading import Parsed, parse
+from supportable.ask.verdicts import judge_question
 from supportable.errors import UsageError
 from supportable.evidence.plain_values import Answers
 from supportable.facts.deployment import Deployment
 from supportable.policy.compile import Compiled
+from supportable.policy.phrases import MOST_NODES, WHICH
 from supportable.policy.question import Question
+from supportable.policy.topics import for_topics
 from supportable.search.index import Index, NoFullTextSearchError
 from supportable.search.query import query_of, word_list, words_of
 from supportable.search.ranking import Found, as_shown, rules_of_documents, search
@@ -56,37 +56,39 @@ def reply(
 
     `rule` asks for a verdict on one rule alone: its clause id, or its number in the reply to the same words.
     """
-    heard = hear(words, question.as_of)
-    question = heard.of_its_day(question)
-    # A pack stays closed only by facts that were stated; those of a question that is reworded may be others.
-    stated = any(SYSTEM in node.values for node in heard.deployment.listing("nodes").items)
-    closed = stated and not given and rule is None and not alternatives_in(heard.text, heard.deployment)
-    compiled = packs(question, heard.deployment if closed else None)
+    parsed = parse(words, question.as_of)
+    question = parsed.of_its_day(question)
+    # A pack stays closed only by facts that hold for every system that is tried.
+    closed = len(parsed.systems) == 1 and not given and rule is None and parsed.cues.isdisjoint((WHICH, MOST_NODES))
+    compiled = packs(question, parsed.deployment if closed else None)
     compiled = of_issuers(compiled, issuers) if issuers else compiled
-    judgement = answer_heard(heard, compiled, question=question, given=given if rule is None else {})
+    judgement = judge_question(parsed, compiled, question=question, given=given if rule is None else {})
     engine = judgement.answer or Answer(OPEN, "")
     vendors = {pack.pack.issuer for pack in compiled} if issuers else ()
     try:
         found = search(index, words, question, limit=HITS_MAX, issuers=vendors)
     except NoFullTextSearchError:
         found = Found(query_of(words), (), ())
-    answer = _chosen(engine, heard, found, compiled=compiled, index=index, question=question)
+    compiled = list(for_topics(compiled, parsed.deployment))
+    answer = _chosen(engine, parsed, found, compiled=compiled, judgement=judgement, index=index, question=question)
     if rule is not None:
         clause = _clause_id(rule, answer)
         answer = answer._replace(passages=tuple(_rules((clause,), found, index=index, question=question)))
-        return judge_rule(clause, heard, answer, query=found.query, compiled=compiled, question=question, given=given)
+        return judge_rule(clause, parsed, answer, query=found.query, compiled=compiled, question=question, given=given)
     judgement = judgement._replace(answer=answer)
     return judgement if answer.kind in (RULES, PROCESS) else with_asked_rule(judgement)
 
 
-def _chosen(engine: Answer, heard: Heard, found: Found, *, compiled: Sequence[Compiled], index: Index, question: Question) -> Answer:
+def _chosen(
+    engine: Answer, parsed: Parsed, found: Found, *, compiled: Sequence[Compiled], judgement: Judgement, index: Index, question: Question
+) -> Answer:
     passages = found.rules[:PASSAGES_MAX]
-    recognised = is_recognised(engine, heard, found, index)
-    findings = engine.findings if recognised else trusted_findings(engine, heard, found, compiled=compiled, index=index)
+    recognised = is_recognised(engine, parsed, found, index) and not leaves_the_point(engine, judgement)
+    findings = engine.findings if recognised else trusted_findings(engine, parsed, found, compiled=compiled, index=index)
     document = _procedure(found, recognised=recognised)
     is_asked = not found.query.is_story and findings == engine.findings and _is_the_point(engine, found)
     if (recognised or is_asked) and document is None and not found.documents:
-        if asks_beyond(engine, heard, found, index):
+        if asks_beyond(engine, parsed, found, index):
             return engine._replace(passages=passages, asked_about=passages[0].clause)
         return engine._replace(passages=_deciding_first(engine, found, index=index, question=question))
     status = engine.status if recognised and document else _status(findings)
@@ -110,7 +112,7 @@ def _chosen(engine: Answer, heard: Heard, found: Found, *, compiled: Sequence[Co
 
 def _deciding_first(engine: Answer, found: Found, *, index: Index, question: Question) -> tuple[Rule, ...]:
     """Return the closest rules of a verdict: the best match, then the rules that the system fails, then other matches."""
-    deciding = _rules([finding.clause for finding in engine.findings], found, index=index, question=question)
+    deciding = _rules([finding.rule for finding in engine.findings], found, index=index, question=question)
     return tuple(dict.fromkeys((*found.rules[:1], *deciding, *found.rules)))[:PASSAGES_MAX]
 
 
@@ -126,7 +128,7 @@ def _rules(clauses: Sequence[str], found: Found, *, index: Index, question: Ques
 def _is_the_point(engine: Answer, found: Found) -> bool:
     """Whether the engine refuses something by a rule that search, too, finds for the question. Other words cannot undo a refusal."""
     closest = {rule.clause for rule in found.rules[:LEADING]}
-    return engine.status in (NOT_SUPPORTED, LIMITED) and engine.findings[0].clause in closest
+    return engine.status in (NOT_SUPPORTED, LIMITED) and engine.findings[0].rule in closest
 
 
 def _status(findings: Sequence[Problem]) -> str:

@@ -7,18 +7,9 @@ from __future__ import annotations
 
 import re
 
-from supportable.ask.plain_words import is_plain
 from supportable.evidence.names.mistakes import slips_of
+from supportable.language.words import is_plain, word_list
 
-_WORDS = """
-always availability cluster clustered clustering compatibility compatible configuration configure controller controllers database databases
-datacenter different disabled domain edition enterprise environment exchange failover fencing hypervisor install installation installed
-installing instance machine machines microsoft migration necessary officially operating pacemaker physical possible production question
-quorum recommended replica replicas replication required requirements running secondary separate server servers snapshot snapshots standard
-storage subscription support supported synchronous upgrade version versions virtual windows without witness workgroup
-"""
-_MEANT = frozenset(_WORDS.split())
-_WORDS_OF_THEIR_OWN = frozenset({"serve", "serves", "clutter", "stowage", "fending", "mitigation", "ruining", "wetness", "passible"})
 _WORD = re.compile(r"(?<![\w./-])[A-Za-z]{5,16}(?![\w/])")
 
 
@@ -38,9 +29,9 @@ def without_slips(text: str) -> str:
 
 
 def _meant(word: str) -> str | None:
-    if word in _MEANT or word in _WORDS_OF_THEIR_OWN or is_plain(word):
+    if word in word_list("spelling") or word in word_list("not_mistakes") or is_plain(word):
         return None
-    near = {one for one in _MEANT.intersection(slips_of(word)) if one[0] == word[0]}
+    near = {one for one in word_list("spelling").intersection(slips_of(word)) if one[0] == word[0]}
     # Another ending makes another form of the word.
     if any(word[-1] in "sdr" and word[:-1] in (one, one[:-1]) for one in near):
         return None

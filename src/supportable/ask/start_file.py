@@ -18,7 +18,7 @@ from supportable.evidence.names import name_of, understand
 from supportable.facts.deployment import Deployment, Item, deployment_of, values_of
 from supportable.facts.derived import conclude, rules
 from supportable.facts.fact import ABSENT, ASKED, Value, _Absent
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, USES, topics_in
 from supportable.pages.words import printable
 from supportable.policy.defaults import fewest_nodes
 from supportable.verdict.judge import Judgement
@@ -34,26 +34,38 @@ _PLAIN = re.compile(r"[A-Za-z][A-Za-z0-9 ./()-]*[A-Za-z0-9)]|[A-Za-z]")
 _WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 
 
-def start_file(deployment: Deployment, questions: Sequence[Asked], file: str, examples: Mapping[str, Value] | None = None) -> str:
-    """Return the file; `examples` are values to show for what is asked."""
+def start_file(
+    deployment: Deployment, questions: Sequence[Asked], file: str, examples: Mapping[str, Value] | None = None, *, partial: bool = False
+) -> str:
+    """Return the file; `examples` are values to show for what is asked. With `partial`, nodes that were not counted stay so."""
     unwritten = [one.words for one in deployment.words if not one.fields and not one.text and one.source.file == ASKED]
     deployment = _without_what_follows(deployment)
     asked = {field: one.text for one in reversed(questions) for field in one.fields if field in FIELDS}
     nodes = deployment.listing("nodes").items or (Item("node 1", {}, {}), Item("node 2", {}, {}))
     fewest = fewest_nodes(deployment.values)
-    if fewest > 2 and not deployment.listing("nodes").complete:
+    if fewest > 2 and not partial and not deployment.listing("nodes").complete:
         # The list will count as whole, and each replica needs a node.
         nodes = (*nodes, *(nodes[0]._replace(name=f"node {number + 1}") for number in range(len(nodes), fewest)))
     around = {**deployment.values, **nodes[0].values}
     shown = {field: value for field in asked for value in _likely(field, around)} | dict(examples or {})
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {_text(deployment.name)}"]
-    lines += [f"# No field holds `{printable(one)}`: a check of this file does not judge it." for one in unwritten]
+    lines += [f"# `{printable(one)}` was not recognised: a check of this file does not judge it." for one in unwritten]
     for group in dict.fromkeys(field.partition(".")[0] for field, of in FIELDS.items() if of.listing is None):
         below = list(_lines(_tree(group, deployment.values, asked, shown), 2))
         known = any(not line.lstrip().startswith("#") for line in below)
         lines += [f"{group}:", *below] if known else [f"# {group}:", *below] if below else []
+    used = [
+        f"{topic.removeprefix(USES)}: {_value(topic, value)}"
+        for topic in topics_in(deployment.values)
+        for value in [deployment.values[topic]]
+    ]
+    lines += ["uses:", *(f"  - {topic.removesuffix(': yes')}" for topic in used)] if used else []
     # A list that is written counts as whole.
-    lines.append("nodes:" if deployment.listing("nodes").complete else f"{'nodes:':<{WIDTH}}# all of them, one entry each")
+    is_partial = partial and not deployment.listing("nodes").complete
+    if is_partial:
+        lines += ["nodes:", f"{'  partial: true':<{WIDTH}}# `false` once every node has its entry", "  items:"]
+    else:
+        lines.append("nodes:" if deployment.listing("nodes").complete else f"{'nodes:':<{WIDTH}}# all of them, one entry each")
     for number, node in enumerate(nodes):
         # What is to be answered for every node is asked at the first.
         lines += [f"  - name: {_text(node.name)}", *_lines(_tree("nodes", node.values, asked if number == 0 else {}, shown), 4)]

@@ -1,97 +1,225 @@
-"""A text -> the places in it that phrases and practices account for.
-
-What one would get wrong: of two that overlap the longer counts; after "without" or before "disabled" a phrase states the opposite, and
-where it has none its words stay not understood.
-"""
+"""A question -> what each of its phrases and names states. Of two phrases that take the same word, the longer counts."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-from supportable.answer.parts import SUPPORTED
-from supportable.ask.amounts import AMOUNTS
-from supportable.ask.doubts import DOUBTS
-from supportable.ask.life_cycle import ENDING
-from supportable.ask.neighbours import NEIGHBOURS
-from supportable.ask.phrase import Fields, Span, pattern_of, says
-from supportable.ask.phrases import OFF, PHRASES
-from supportable.ask.plain_words import ASIDES, IDLE
-from supportable.ask.practices import practices_of
-from supportable.ask.times import DAY
+from supportable.ask.context import Context, facts_of
+from supportable.ask.implied import Candidates, implied_by
+from supportable.ask.matching import Fields, Match, Name, Text
+from supportable.ask.normalising import blanked, named_in, text_of, with_family_names, with_plain_words
+from supportable.evidence.names.understanding import Understood, mentions_in
 from supportable.facts.fact import ABSENT, Value, _Absent
-
-_DENIED_AFTER = re.compile(rf"(?i){OFF}")
-_DENIED_BEFORE = re.compile(
-    r"(?i)(?:\b(?:without|no|not|never|ohne|keine?n?|disabl(?:ed?|ing)|skip(?:ping)?|avoid(?:ing)?|fore?go|deactivat(?:ed?|ing)|abandon"
-    r"|neither|nor|declined|cancell?ed|nobody|no one"
-    r"|(?:(?:turn|switch)(?:ed|ing)? )?off)|\w+n't)"
-    r" (?:(?:used?|using|configured?|enabled?|set up|have|having|want|an?|any|the|ever|will|be|buy(?:ing)?|bought|purchased?"
-    r"|pay(?:ing)? for|paid for|renew(?:ed)?|got) )*(?:[\w-]+ n?or )?$"
+from supportable.facts.fields import FIELDS, family_of
+from supportable.facts.scopes import ALWAYS
+from supportable.language.tokens import COMMA, STOP
+from supportable.language.words import is_plain
+from supportable.policy.phrases import (
+    CLUSTER,
+    COUNTS,
+    DENIES_NEXT,
+    DENIES_PREVIOUS,
+    OR_EARLIER,
+    OR_LATER,
+    SKIPS_CLAUSE,
+    Phrase,
+    phrases_for,
 )
-_UNSETTLED = (
-    r"(?<=; )upgrade from (?:Windows Server|SQL Server|Exchange) \w+(?: R2)?(?: (?:CU|SP) ?\d+)?|hosts of 20\d\d(?: ?R2)?|in[- ]?place"
-)
-"""What `wording` sets apart: no name in it is that of the system."""
+
+RELEASES = ("workload.release", "nodes.os.release")
+ROUNDS_MAX = 3
+"""A phrase may name a product for which further phrases count; so often they are looked for."""
+
+Span = tuple[int, int]
 
 
-def statements(text: str) -> list[tuple[Span, Fields | None]]:
-    """Return the places with their facts, in the order of the text; `None` for words that a clause has to settle."""
-    taken: list[tuple[Span, Fields | None]] = []
-    for (start, end), fields in sorted(_candidates(text), key=lambda one: one[0][0] - one[0][1]):
-        if not any(start < last and first < end for (first, last), _ in taken):
-            taken.append(((start, end), fields))
-    return sorted(taken, key=lambda one: one[0])
+class Statement(NamedTuple):
+    """What the tokens from `first` up to `last` state. `implied` facts give way to stated ones; `differ` has the facts of unlike nodes."""
+
+    first: int
+    last: int
+    fields: Fields
+    implied: Fields = {}  # noqa: RUF012 - never changed
+    differ: tuple[Fields, ...] = ()
+    phrase: Phrase | None = None
+    denied: bool = False
 
 
-def idle_in(text: str) -> list[Span]:
-    """Return the places of words that say nothing in this text, unless they are part of a name or a phrase."""
-    beside = [one.also for one in (*NEIGHBOURS, *AMOUNTS, *PHRASES) if one.also and any(one.found_in(text))]
-    beside += [one.also for one in practices_of(text) if one.also]
-    return [found.span() for words in (IDLE, *beside) for found in pattern_of(words).finditer(text)]
+class Statements(NamedTuple):
+    """A question as far as it was read.
+
+    `accounted` are the tokens that need no further understanding, `doubtful` those that stay unrecognised though they hold names or
+    plain words. `skipped` are the parts that are about something else; `unread` the places in `words` that are no names.
+    """
+
+    words: str
+    text: Text
+    found: tuple[Statement, ...]
+    families: Candidates
+    cues: dict[str, list[Span]]
+    accounted: frozenset[int]
+    doubtful: tuple[Span, ...]
+    skipped: tuple[Span, ...]
+    unread: tuple[Span, ...]
+
+    def written(self, first: int, last: int) -> str:
+        """Return some tokens as they are written."""
+        return self.words[self.text.tokens[first].start : self.text.tokens[last - 1].end]
 
 
-def _candidates(text: str) -> Iterator[tuple[Span, Fields | None]]:
-    practices = [(one, found.span()) for one in practices_of(text) for found in pattern_of(one.words).finditer(text)]
-    yield from ((span, None) for _, span in practices)
-    for phrase in (*DOUBTS, *NEIGHBOURS, *AMOUNTS, *PHRASES):
-        for place, fields in phrase.found_in(text):
-            span, denied = _with_denial(text, place)
-            if fields is None:
-                yield span, None
+def statements_in(typed: str) -> Statements:
+    """Return what a question states, in the order of its words."""
+    text = text_of(typed)
+    phrases = phrases_for("phrases", text.stems)
+    words = with_family_names(typed, text, phrases)
+    plain, replaced = with_plain_words(words, text if words == typed else text_of(words), phrases)
+    phrases = phrases if plain.stems <= text.stems else phrases_for("phrases", plain.stems)
+    text = plain
+    chosen, cues, context = _matched(text, [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)])
+    skipped = tuple(dict.fromkeys(_clause_from(text, first) for first, _ in cues.get(SKIPS_CLAUSE, ())))
+    hidden = {place for first, last in skipped for place in range(first, last)}
+    chosen = [(phrase, match) for phrase, match in chosen if hidden.isdisjoint(match.taken)]
+    hidden |= {place for _, match in chosen for place in match.taken}
+    hidden |= {place for cue in (OR_LATER, OR_EARLIER, DENIES_NEXT) for first, last in cues.get(cue, ()) for place in range(first, last)}
+    names = _names_beside(words, [*replaced, *((text.tokens[place].start, text.tokens[place].end) for place in hidden)])
+    named = Text(text.tokens, names).names
+    found = [_stated(phrase, match) for phrase, match in chosen if not phrase.unknown]
+    found += [Statement(name.first, name.last, name.meanings[0], name.implied) for name in named if len(name.meanings) == 1]
+    found, undone = _with_denials(sorted(found, key=lambda statement: statement.first), cues, text)
+    families = _families([name for name in named if len(name.meanings) > 1])
+    doubtful = [(match.taken[0], match.taken[-1] + 1) for phrase, match in chosen if phrase.unknown]
+    doubtful += [(name.first, name.last) for name in named if len(name.meanings) > 1 and not _families([name])]
+    # A denial of nothing that was recognised stays a word to understand.
+    loose = {place for first, last in cues.get(DENIES_NEXT, ()) for place in range(first, last)}
+    loose -= {place for _, match in chosen for place in match.taken}
+    accounted = (hidden - loose).union(*(context.accounted_for(phrase) for phrase, _ in chosen))
+    accounted |= {place for statement in found if statement.denied for place in range(statement.first, statement.last)}
+    accounted |= {
+        place for cue, spans in cues.items() if cue not in (DENIES_NEXT, DENIES_PREVIOUS) for span in spans for place in range(*span)
+    }
+    unread = (*names.left, *((text.tokens[place].start, text.tokens[place].end) for place in loose))
+    return Statements(words, text, tuple(found), families, cues, frozenset(accounted), (*doubtful, *undone), skipped, unread)
+
+
+def is_clustered(found: Sequence[Statement], cues: dict[str, list[Span]]) -> bool:
+    """Return whether a question is about a cluster: it says so, counts nodes, or names a part of one."""
+    stated = [(field, value) for statement in found for field, value in statement.fields.items()]
+    return CLUSTER in cues or any(statement.differ for statement in found) or any(_is_of_a_cluster(*pair) for pair in stated)
+
+
+def _is_of_a_cluster(field: str, value: Value | _Absent) -> bool:
+    return (field in COUNTS and value != 1) or (field.startswith("cluster.") and value is not ABSENT)
+
+
+def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, Match]], dict[str, list[Span]], Context]:
+    """Return the phrases that count with their places, the cues, and the context in which they were chosen."""
+    found = [(phrase, match) for phrase in phrases for template in phrase.say for match in text.matches(template) if match.taken]
+    found = [(phrase, match) for phrase, match in found if _is_cue(phrase) or phrase.sets == () or _fits_the_names(match, text)]
+    found.sort(key=lambda pair: (-len(pair[1].taken), pair[0].weak, not pair[0].near, pair[0].when == ALWAYS))
+    entries, named = phrases_for("implied", text.stems), list(named_in(text))
+    chosen: list[tuple[Phrase, Match]] = []
+    cues: dict[str, list[Span]] = {}
+    for _ in range(ROUNDS_MAX):
+        stated = [_stated(phrase, match) for phrase, match in chosen]
+        facts = [*(statement.fields for statement in stated), *named, *(statement.implied for statement in stated)]
+        context = implied_by(text, facts, {}, entries=entries, clustered=is_clustered(stated, cues)).context
+        allowed = {id(phrase): context.allows(phrase) for phrase in {id(phrase): phrase for phrase, _ in found}.values()}
+        before, taken, chosen, cues = (chosen, cues), set[int](), [], {}
+        for phrase, match in (pair for pair in found if allowed[id(pair[0])]):
+            if not taken.isdisjoint(match.taken) and not (phrase.cue == CLUSTER and _is_cue(phrase) and _is_stating(match, chosen)):
                 continue
-            stated = _opposite(fields) if denied else dict(fields)
-            if stated.get("cluster.fencing_devices") == 0 and not says("SBD|watchdog", text):
-                stated["cluster.watchdog_fencing"] = False
-            yield span, stated if stated or not denied else None
-    for practice, place in practices:
-        span, denied = _with_denial(text, place)
-        if denied:
-            # To do without what is ruled out is ordinary; to do without what is allowed may not be.
-            yield span, None if practice.status == SUPPORTED else {}
-    yield from ((found.span(), None) for words in (pattern_of(_UNSETTLED), DAY) for found in words.finditer(text))
-    yield from ((found.span(), {}) for found in pattern_of(f"{ASIDES}|{ENDING}").finditer(text))
+            if phrase.cue:
+                cues.setdefault(phrase.cue, []).append((match.taken[0], match.taken[-1] + 1))
+            if not _is_cue(phrase):
+                chosen.append((phrase, match))
+                taken.update(match.taken)
+        if (chosen, cues) == before:
+            break
+    return chosen, cues, context
 
 
-def _with_denial(text: str, span: Span) -> tuple[Span, bool]:
-    """Return a place with the words around it that deny it, and whether they do."""
-    before, after = _DENIED_BEFORE.search(text, max(span[0] - 40, 0), span[0]), _DENIED_AFTER.match(text, span[1])
-    return (before.start() if before else span[0], after.end() if after else span[1]), (before is None) != (after is None)
+def _is_cue(phrase: Phrase) -> bool:
+    """Return whether a phrase only marks words, and leaves them to others."""
+    return bool(phrase.cue) and phrase.sets is None and not (phrase.implies or phrase.differ)
 
 
-def _opposite(fields: Fields) -> dict[str, Value | _Absent]:
-    """Return what the opposite of a phrase states."""
-    stated: dict[str, Value | _Absent] = {}
-    for name, value in fields.items():
-        if name == "nodes.virtual" and len(fields) > 1:
-            # A machine without snapshots may be virtual all the same.
+def _is_stating(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
+    """Return whether the phrases that took some words state something about a cluster, and do not just hide them."""
+    takers = [phrase for phrase, other in chosen if not set(other.taken).isdisjoint(match.taken)]
+    return all(phrase.sets != () and ("cluster.service", ABSENT) not in (phrase.sets or ()) for phrase in takers)
+
+
+def _fits_the_names(match: Match, text: Text) -> bool:
+    """Return whether a match neither lies inside a longer name nor takes a part of a release."""
+    for name in {id(name): name for place in match.taken if (name := text.name_at.get(place))}.values():
+        own = set(range(name.first, name.last))
+        # A bare small number may count something.
+        is_bare = len(own) == 1 and text.tokens[name.first].text.isdecimal() and len(text.tokens[name.first].text) < 4
+        is_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0]) and not is_bare
+        if not own <= set(match.taken) and (is_release or own > set(match.taken)):
+            return False
+    return True
+
+
+def _stated(phrase: Phrase, match: Match) -> Statement:
+    fields, implied = facts_of(phrase.sets or (), match), facts_of(phrase.implies, match)
+    kinds = range(max((len(values) for _, values in phrase.differ), default=0))
+    differ = tuple(facts_of(tuple((field, values[kind % len(values)]) for field, values in phrase.differ), match) for kind in kinds)
+    if phrase.weak:
+        fields, implied = {}, implied | fields
+    return Statement(match.taken[0], match.taken[-1] + 1, fields, implied, differ, phrase)
+
+
+def _clause_from(text: Text, first: int) -> Span:
+    ends = (place for place in range(first + 1, len(text.tokens)) if text.tokens[place].stem in (COMMA, STOP, "but"))
+    return first, next(ends, len(text.tokens))
+
+
+def _names_beside(words: str, hidden: Sequence[Span]) -> Understood:
+    """Return the names outside some places. A plain word is no mistyped name, and `PowerShell` only begins with one."""
+    rest = blanked(words, hidden)
+    names = mentions_in(rest, final=True)
+    if plain := [typed for typed, _ in names.mended if is_plain(typed)]:
+        names = mentions_in(re.sub(rf"(?i)\b(?:{'|'.join(map(re.escape, plain))})\b", lambda word: " " * len(word[0]), rest), final=True)
+    rests = {start for start, _ in names.left if rest[start - 1 : start].islower() and rest[start].isupper()}
+    return names._replace(said=tuple(said for said in names.said if said.end not in rests or not rest[said.start : said.end].isalpha()))
+
+
+def _families(names: Sequence[Name]) -> Candidates:
+    """Return the families of releases that are named without a release."""
+    found: dict[str, dict[tuple[str, ...], None]] = {}
+    for name in names:
+        for field in (field for field in RELEASES if all(field in meaning for meaning in name.meanings)):
+            found.setdefault(field, {})[FIELDS[field].family(family_of(name.meanings[-1][field], field))] = None
+    return {field: tuple(families) for field, families in found.items()}
+
+
+def _with_denials(found: Sequence[Statement], cues: dict[str, list[Span]], text: Text) -> tuple[list[Statement], list[Span]]:
+    """Return the statements with the opposite of each that is denied, and the places of those that have no opposite."""
+    before = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
+    after = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
+    kept, undone = [], []
+    for statement in found:
+        first, last = before.get(statement.first, statement.first), after.get(statement.last, statement.last)
+        if (first < statement.first) == (last > statement.last) or not (statement.fields or statement.implied or statement.differ):
+            kept.append(statement._replace(first=first, last=last, denied=(first, last) != statement[:2]))
             continue
-        if name.endswith(("extended_support", "link_redundancy", "validation")):
-            stated[name] = ABSENT
-        elif value == "domain-controller":
-            stated[name] = "member-server"
-        elif isinstance(value, bool):
-            stated[name] = not value
-        elif isinstance(value, int):
-            stated[name] = 0
-    return stated
+        if first < statement.first and last < len(text.tokens) and text.tokens[last].text in ("or", "nor"):
+            before[last + 1] = last
+        opposite = dict(_opposite(statement))
+        if opposite or (statement.phrase and statement.phrase.denied == ()):
+            kept.append(Statement(first, last, opposite, phrase=statement.phrase, denied=True))
+        else:
+            undone.append((first, last))
+    return kept, undone
+
+
+def _opposite(statement: Statement) -> Iterator[tuple[str, Value | _Absent]]:
+    if statement.phrase is not None and statement.phrase.denied is not None:
+        yield from facts_of(statement.phrase.denied).items()
+        return
+    for field, value in statement.fields.items():
+        if field in FIELDS and isinstance(value, int):
+            yield field, not value if isinstance(value, bool) else 0

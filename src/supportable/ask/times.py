@@ -12,8 +12,8 @@ from contextlib import suppress
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from supportable.ask.amounts import NUMBERS
 from supportable.ask.posts import asks, sentences_of
+from supportable.language.tokens import NUMBERS
 
 MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December")
 _MONTH = "|".join((*MONTHS, "Sept", *(one[:3] for one in MONTHS)))

@@ -1,61 +1,43 @@
-"""`Which SQL Server runs on Windows Server 2025?` -> the releases that the vendors' tables list there, and those that they rule out.
-
-In: the words, the deployment that they describe, and packs. Out: an answer with one line a release; `None` where nobody asks "which".
-"""
+"""`Which SQL Server runs on Windows Server 2025?` -> the releases that the vendors' tables list there, and those that they rule out."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.answer.coverage import Judged, can_answer, fields_required, is_life_cycle
 from supportable.answer.ground import Ground
-from supportable.answer.parts import NOT_COVERED, SUPPORTED, Answer, Fine
+from supportable.answer.parts import NOT_COVERED, POINT, SUPPORTED, Answer, Fine
 from supportable.answer.sentences import joined
 from supportable.answer.settle import settle
-from supportable.answer.when import family_of
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, Item, deployment_of, values_of
 from supportable.facts.fact import Known, Source
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN_BUT_HARMLESS, Compiled
-from supportable.policy.required_questions import required_questions
+from supportable.policy.required_questions import Involvement, required_questions
 
-_WHICH = re.compile(
-    r"(?i)\b(?:which|what|welche[rsnm]?)(?:'s| is| are| the| supported| server)* "
-    r"(?:versions?|releases?|OS|operating|Betriebssystem|platforms?|Windows|Linux|RHEL|Ubuntu|SLES|(?:MS ?)?SQL|Exchange|Oracle)"
-)
-_PRODUCT_ON_SYSTEM = next(one for one in required_questions() if one.id == "product-on-system")
 _OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
 _ASKED = Source("(asked)")
 
-SERIES = {"exchange-server": "2019", "sql-server": "sql-server-2022", "oracle-database": "oracle-database-19c"}
-"""A release of each product of which several are told apart: its family has the others."""
+
+def product_on_system() -> Involvement:
+    """Return the question whether a release of a product runs on a system."""
+    return next(needed for needed in required_questions() if needed.id == "product-on-system")
 
 
-def which_was_asked(text: str) -> bool:
-    """Whether a text asks which releases go together."""
-    return _WHICH.search(text) is not None
-
-
-def pairing_clauses(packs: Sequence[Compiled]) -> frozenset[str]:
-    """Return the clauses that say which release of a product goes with which system."""
-    return frozenset(one.id for each in packs for one in each.pack.clauses if can_answer(_PRODUCT_ON_SYSTEM, one, each.pack))
-
-
-def which(text: str, deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
+def which(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
     """Return the releases that go together with what was named."""
     product = deployment.values.get("workload.product")
     nodes = deployment.listing("nodes").items
     system = next((one.values["nodes.os.release"] for one in nodes if "nodes.os.release" in one.values), None)
     release = deployment.values.get("workload.release")
-    if not which_was_asked(text) or product not in SERIES or (release is None) == (system is None):
+    if product not in FIELDS["workload.release"].family_names or (release is None) == (system is None):
         return None
     # The tables know pairs alone; with more facts each release has to be judged whole.
-    if any(not name.endswith(_OF_A_PAIR) for one in deployment.words for name, _ in one.fields):
+    if any(not words.fields or not all(name.endswith(_OF_A_PAIR) for name, _ in words.fields) for words in deployment.words):
         return None
     asked = "workload.release" if release is None else "nodes.os.release"
-    families = [one for one in FIELDS[asked].families if asked == "nodes.os.release" or SERIES[str(product)] in one]
+    families = FIELDS[asked].families if asked == "nodes.os.release" else [FIELDS[asked].family(str(product))]
     found: dict[str, Judged] = {}
     for value in (value for family in families for value in family):
         made = _with(deployment, {asked: value, "workload.product": str(product), **({"nodes.os.release": str(system)} if system else {})})
@@ -64,7 +46,7 @@ def which(text: str, deployment: Deployment, packs: Sequence[Compiled]) -> Answe
             found[value] = answered
     over = {value for value, one in found.items() if one.code == TRUE and _has_ended(asked, _with(deployment, {asked: value}), packs)}
     answer = _answer(asked, name_of("nodes.os.release", system) if system else name_of("workload.release", release or ""), found, over=over)
-    return answer._replace(not_understood=tuple(one.words for one in deployment.words if not one.fields and not one.text))
+    return answer._replace(about=POINT)
 
 
 def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
@@ -79,12 +61,12 @@ def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
 def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> Judged | None:
     """Return the clause that says whether the pair goes together, by what is ordinary; one that rules it out before one that lists it."""
     ground = Ground(known=deployment, involved=(), packs=tuple(one for one in packs if one.skipped is None), waived={})
-    ruled_out = [one for one in ground.run(deployment) if one.code == FALSE and can_answer(_PRODUCT_ON_SYSTEM, one.clause, one.pack)]
+    ruled_out = [one for one in ground.run(deployment) if one.code == FALSE and can_answer(product_on_system(), one.clause, one.pack)]
     if ruled_out:
         return ruled_out[0]
     # Where only an update is open that nobody asked about, the table lists the pair all the same.
     listed = [one for one in settle(ground).judged if one.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
-    return next((one._replace(code=TRUE) for one in listed if can_answer(_PRODUCT_ON_SYSTEM, one.clause, one.pack)), None)
+    return next((one._replace(code=TRUE) for one in listed if can_answer(product_on_system(), one.clause, one.pack)), None)
 
 
 def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) -> bool:
@@ -99,8 +81,8 @@ def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) ->
 
 def _answer(asked: str, beside: str, found: Mapping[str, Judged], *, over: set[str]) -> Answer:
     listed = {value: one for value, one in found.items() if one.code == TRUE}
-    families = {family_of(value) for value in listed}
-    ruled_out = [name_of(asked, value) for value, one in found.items() if one.code == FALSE and family_of(value) in families]
+    families = {family_of(value, asked) for value in listed}
+    ruled_out = [name_of(asked, value) for value, one in found.items() if one.code == FALSE and family_of(value, asked) in families]
     if not listed:
         return Answer(
             NOT_COVERED, f"No document that is known here lists a release for {beside}", not_covered=(f"What goes with {beside}?",)

@@ -136,7 +136,7 @@ def _keep(judgement: Judgement, file: Path) -> None:
     from supportable.files.save import save_text
 
     known = judgement.deployment._replace(name=name_of_file(file))
-    save_text(file, start_file(known, asked_in_a_file(judgement), file.name))
+    save_text(file, start_file(known, asked_in_a_file(judgement), file.name, partial=True))
 
 
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:

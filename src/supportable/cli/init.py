@@ -35,9 +35,9 @@ def run(options: argparse.Namespace) -> int:
     """Print or write the file."""
     from supportable.advisor import Advisor
     from supportable.answer.parts import Asked
-    from supportable.ask.hearing import deployment_of_words
-    from supportable.ask.releases import SYSTEM, series_asked
+    from supportable.ask.reading import parse
     from supportable.ask.start_file import start_file
+    from supportable.ask.systems import SYSTEM
     from supportable.evidence.read import Reading, read_evidence
     from supportable.files.save import save_text
 
@@ -46,9 +46,9 @@ def run(options: argparse.Namespace) -> int:
     if all(Path(one).exists() for one in options.words):
         reading = read_evidence(options.words)
     else:
-        reading = Reading(deployment_of_words(words)._replace(name="my cluster"), (), ())
-        series = series_asked(words, reading.deployment)
-        examples = {SYSTEM: series[-1]} if series else {}
+        system = parse(words).systems[0]
+        reading = Reading(system.deployment._replace(name="my cluster"), (), ())
+        examples = {SYSTEM: releases[-1] for releases in system.candidates.get(SYSTEM, ())[:1]}
     known = reading.deployment
     # Who names nothing has named no cluster, either.
     if not known.listing("nodes").items and set(known.values.items()) <= {("cluster.service", ABSENT)}:

@@ -37,6 +37,8 @@ class _Absent(Enum):
 ABSENT = _Absent.ABSENT
 """The value of an observation that says: somebody looked, and it is not there."""
 
+QUESTION = "your question"
+"""The name of a deployment that was read from a question."""
 ASKED = "(question)"
 """The file that facts name as their source which somebody said, in words or as an answer; the words are the place."""
 

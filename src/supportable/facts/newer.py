@@ -15,7 +15,7 @@ from supportable.facts.fact import ASKED, Fact, Known, Observation, Source, Unkn
 _UPDATES = ("workload.service_pack", "workload.cumulative_update", "workload.update_rollup")
 _OF_EACH = ("workload.release", *_UPDATES)
 _OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support")
-_BELONGS_TO = {
+BELONGS_TO = {
     "workload.product": ("workload.release", "workload.edition", "workload.topology", *_OF_RELEASE),
     "workload.release": _OF_RELEASE,
     "workload.cumulative_update": ("workload.build",),
@@ -53,8 +53,8 @@ def _both(name: str, old: Fact, new: Fact) -> Fact:
 
 def _facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
     before, after = values_of(old), values_of(new)
-    changed = [name for name in _BELONGS_TO if name in before and name in after and before[name] != after[name]]
-    gone = {field for name in changed for field in (name, *_BELONGS_TO[name])}
+    changed = [name for name in BELONGS_TO if name in before and name in after and before[name] != after[name]]
+    gone = {field for name in changed for field in (name, *BELONGS_TO[name])}
     return {name: fact for name, fact in _stated(old).items() if name not in gone} | _stated(new)
 
 

@@ -55,7 +55,7 @@ def only_mine(state: os.stat_result) -> bool:
 @cache
 def code_states() -> str:
     """Return the stamp of the interpreter and of the code that parses and compiles packs."""
-    return f"{sys.version}{states(str(Path(__file__).parent))}{states(str(Path(__file__).parent.parent / 'facts'))}"
+    return f"{sys.version}{[states(str(Path(__file__).parent.parent / package)) for package in ('policy', 'facts', 'language')]}"
 
 
 def states(place: str) -> list[tuple[str, int, int]]:

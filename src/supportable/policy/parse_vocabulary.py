@@ -23,6 +23,7 @@ from supportable.policy.parse_defaults import parse_defaults, parse_fewest_nodes
 from supportable.policy.parse_derived import parse_derived
 from supportable.policy.parse_fields import check_like, parse_field, parse_listings, parse_order, parse_topic
 from supportable.policy.parse_names import Values, check_references, entries_of, parse_issuer, parse_own_names, parse_values
+from supportable.policy.parse_phrases import parse_implied, parse_pairs, parse_phrases
 from supportable.policy.parse_procedures import parse_new_system_settings, parse_procedures
 from supportable.policy.parse_products import (
     parse_candidates,
@@ -40,6 +41,9 @@ from supportable.policy.parse_ways import parse_platforms, parse_ways
 TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
     "platforms": parse_platforms,
     "synonyms": parse_synonyms,
+    "phrases": parse_phrases,
+    "implied": parse_implied,
+    "pairs": parse_pairs,
     "defaults": parse_defaults,
     "fewest_nodes": parse_fewest_nodes,
     "derived": parse_derived,
@@ -59,7 +63,7 @@ TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
 }
 """By its key in a vocabulary file, the parser of each table. It takes the whole file; `facts.vocabulary.table` gives the entries back."""
 
-KEYS = ("issuer", "fields", "values", "topics", "involved", *TABLES)
+KEYS = ("issuer", "fields", "values", "topics", "involved", "terms", "context", *TABLES)
 BASE_KEYS = (*KEYS, "listings", "order")
 
 

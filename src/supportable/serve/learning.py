@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 
-from supportable.ask.hearing import deployment_of_words
+from supportable.ask.reading import deployment_of_words
 from supportable.errors import Place, Problem, SupportableError
 from supportable.evidence.newer import with_reading
 from supportable.evidence.plain_values import Answers, with_answers

@@ -58,9 +58,13 @@ class Piece(NamedTuple):
 
 
 class Cutter:
-    """Cuts one text into pieces; `field` is what the text was written for, `series` what a bare release belongs to."""
+    """Cuts one text into pieces; `field` is what the text was written for, `series` what a bare release belongs to.
 
-    def __init__(self, atoms: Sequence[Atom], index: Index, field: str | None, series: tuple[Sense, ...]) -> None:
+    In `prose` each release of a list is a piece of its own.
+    """
+
+    def __init__(self, atoms: Sequence[Atom], index: Index, field: str | None, series: tuple[Sense, ...], *, prose: bool = False) -> None:
+        self.prose = prose
         self.atoms = atoms
         self.index = index
         self.field = field
@@ -161,13 +165,13 @@ class Cutter:
         meanings: list[Meaning] = []
         last = at
         while True:
-            found = self._one_release(sense, at)
+            found = self._one_release(sense, at, is_named=first < at)
             if found is None:
                 break
             meaning, last = found
             meanings.append(meaning)
             at = self._connected(last)
-            if at == last:
+            if at == last or self.prose:
                 break
         return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), about=(sense,)) if meanings else None
 
@@ -178,15 +182,15 @@ class Cutter:
         at = last + 1 if self.atoms[last].text in _BETWEEN and last + 1 < len(self.atoms) else last
         return at if at > last or (self.atoms[last].number and self.atoms[last].start == self.atoms[last - 1].end + 1) else last
 
-    def _one_release(self, sense: Sense, at: int) -> tuple[Meaning, int] | None:
+    def _one_release(self, sense: Sense, at: int, *, is_named: bool) -> tuple[Meaning, int] | None:
         field = sense[0]
         known = self.index.releases[sense]
         implied: dict[str, Value | _Absent] = {name: value for name, value in self.index.also.get(sense, ()) if value[0] != SERIES}
         for last in self._ends(at, 6):
             value = known.get(self._text(at, last))
-            if value is not None and not (last - at == 1 and self.atoms[at].number and self._counts(last)):
+            if value is not None and not (last - at == 1 and self.atoms[at].number and self._is_count(at, is_named=is_named)):
                 return Meaning({field: value, **self._whole(sense, at)}, implied), last
-        if at >= len(self.atoms) or not self.atoms[at].number or self._counts(at + 1):
+        if at >= len(self.atoms) or not self.atoms[at].number or self._is_count(at, is_named=is_named):
             return None
         number = self.atoms[at].text
         parts = number.split(".")
@@ -202,6 +206,12 @@ class Cutter:
         """The whole number of a release, where a field holds it: `PostgreSQL 14.5`."""
         number = self.atoms[at].text
         return {name: number for name, what in self.index.also.get(sense, ()) if what == SERIES * 2 and number[0].isdigit()}
+
+    def _is_count(self, at: int, *, is_named: bool) -> bool:
+        """Whether a number counts something. In prose, `RHEL 8 nodes` and `2022 nodes` have a release, and `RHEL 8-node cluster` has none."""
+        number = self.atoms[at].text
+        is_release = self.prose and (len(number) > 3 or "." in number or (is_named and self._text(at + 1, at + 3) != "nodecluster"))
+        return self._counts(at + 1) and not is_release
 
     def _counts(self, at: int) -> bool:
         """Whether the number before this counts something: `8 nodes`."""

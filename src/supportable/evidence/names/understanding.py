@@ -19,6 +19,7 @@ from supportable.facts.tuples import NamedTuple
 _WITHOUT_ENTERPRISE = "windows-server-2012"
 _ROLES_OF_WINDOWS = ("file-server", "hyper-v", "print-server", "dhcp-server")
 """An edition or a processor behind one of these is that of the system."""
+_FIRST_LOOK = "first"
 _WITH_PACKS = ("2000", "2003", "2007", "2010")
 
 
@@ -65,7 +66,7 @@ class Understood(NamedTuple):
         return tuple(self.text[start:end] for start, end in self.left)
 
 
-def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent], *, typos: bool = True) -> Understood:
+def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent], *, typos: bool = True, prose: str = "") -> Understood:
     """Return what a text says; see `understand`. Without `typos` no mistyped name is tried, which halves the time for prose."""
     names = index()
     base = names.same.get(field, field) if field else None
@@ -75,18 +76,26 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent]
             said = Said(start=0, end=len(text), fields={field: own[0]}, implied=own[1] if field == base else {})
             return Understood(text, (said,))
     found = atoms(text)
-    made = _read(text, found, names, base, known)
+    made = _read(text, found, names, base, known, prose)
     if made.left and typos:
         from supportable.evidence.names.mistakes import mended
 
         for words, corrected in mended(found, made.left, names):
-            again = _read(text, corrected, names, base, known)
+            again = _read(text, corrected, names, base, known, prose)
             if len(again.left) < len(made.left) and (again.fields or again.questions):
                 made = again._replace(mended=words)
                 break
     if field and base and field != base:
         return _moved(made, base, field)
     return made
+
+
+def mentions_in(text: str, *, final: bool = False) -> Understood:
+    """Return each name in a sentence by itself, even where two contradict each other.
+
+    Only the `final` reading tries mistyped names, and leaves out a name that words such as `older than` leave open.
+    """
+    return read_text(text, None, {}, typos=final, prose="final" if final else _FIRST_LOOK)
 
 
 def _moved(made: Understood, base: str, field: str) -> Understood:
@@ -96,8 +105,11 @@ def _moved(made: Understood, base: str, field: str) -> Understood:
     return made._replace(said=said, questions=tuple(one for one in questions if one.meanings))
 
 
-def _read(text: str, found: Sequence[Atom], names: Index, field: str | None, known: Mapping[str, Value | _Absent]) -> Understood:
-    pieces = _without_open(Cutter(found, names, field, _series_of(names, field, known)).pieces())
+def _read(
+    text: str, found: Sequence[Atom], names: Index, field: str | None, known: Mapping[str, Value | _Absent], prose: str
+) -> Understood:
+    pieces = Cutter(found, names, field, _series_of(names, field, known), prose=bool(prose)).pieces()
+    pieces = pieces if prose == _FIRST_LOOK else _without_open(pieces)
     said: list[Said] = []
     questions: list[Question] = []
     left: list[tuple[int, int]] = []
@@ -111,7 +123,7 @@ def _read(text: str, found: Sequence[Atom], names: Index, field: str | None, kno
             said.append(Said(start=start, end=end, fields=meanings[0].fields, implied=meanings[0].implied))
         elif meanings:
             questions.append(Question(start, end, tuple(one.fields for one in meanings)))
-    said, doubts = _agreeing(said)
+    said, doubts = (said, ()) if prose else _agreeing(said)
     return Understood(text=text, said=tuple(said), questions=tuple(questions) + doubts, left=_runs(text, left))
 
 

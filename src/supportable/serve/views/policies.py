@@ -5,7 +5,8 @@ from __future__ import annotations
 from starlette.responses import Response
 
 from supportable.answer.parts import SUPPORTED
-from supportable.ask.which import which_was_asked
+from supportable.ask.reading import parse
+from supportable.policy.phrases import WHICH
 from supportable.serve.asking import SEARCH
 from supportable.serve.policies import FILLERS, Policies, rows_found
 from supportable.serve.refusals import not_found
@@ -23,7 +24,7 @@ def _in_site(pack: str) -> str:
 
 def _all(call: Call) -> Response:
     policies, words = call.console.policies, call["words"]
-    answer = call.console.advisor.ask(words).answer if which_was_asked(words) else None
+    answer = call.console.advisor.ask(words).answer if WHICH in parse(words).cues else None
     found = {"tables": rows_found(policies, words) if words else [], "rules": call.console.advisor.search(words) if words else ()}
     listed = answer if answer is not None and answer.status == SUPPORTED else None
     return show(call, "policies", policies=policies, words=words, answer=listed, link=_in_console, **found)

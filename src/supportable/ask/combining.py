@@ -1,0 +1,115 @@
+"""Whole answers for several systems -> one answer: the one that all have, or which system has which."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, POINT, SEVERAL, SUPPORTED, Answer, Asked, Assumed
+from supportable.answer.sentences import joined, question_of
+from supportable.answer.topics import condition
+from supportable.ask.normalising import family_name
+from supportable.evidence.names import name_of
+from supportable.facts.fields import family_of
+
+REFUSED = frozenset({LIMITED, NOT_SUPPORTED})
+
+_JOINED = ("involved", "findings", "fine", "assumed", "not_covered", "not_understood", "silent", "looked_for", "contradictions")
+_WORDS = {SUPPORTED: "supported", LIMITED: "limited support", NOT_SUPPORTED: "not supported"}
+_SYSTEM = "nodes.os.release"
+
+
+def of_alternatives(each: Mapping[str, Answer]) -> Answer:
+    """Return the answer for alternatives, by their names, with the findings and assumptions of all."""
+    answers = list(each.values())
+    first = min(answers, key=lambda answer: answer.until or "never")
+    parts: dict[str, Any] = {part: tuple(dict.fromkeys(item for answer in answers for item in getattr(answer, part))) for part in _JOINED}
+    understood = tuple({part.words: part for answer in answers for part in answer.understood}.values())
+    whole = first._replace(**parts, understood=understood, about=SEVERAL)
+    found = {answer.status for answer in answers}
+    if found == {SUPPORTED} and all(answer.about != POINT for answer in answers):
+        return whole._replace(headline="")
+    if len({answer.headline for answer in answers}) == 1 and len(found) == 1:
+        return whole
+    if found.isdisjoint(_WORDS):
+        lines = (f"With {name}: {answer.headline}" for name, answer in each.items())
+        return whole._replace(status=OPEN, headline=" ".join(line if line.endswith((".", "?")) else f"{line}." for line in lines))
+    said = _by_status(each, "with")
+    if len(found) == 1 or found == REFUSED:
+        return whole._replace(status=first.status if len(found) == 1 else LIMITED, headline=said[0].upper() + said[1:])
+    return whole._replace(status=OPEN, headline=f"It depends: {said}", until=None, ends=None)
+
+
+def of_candidates(field: str, each: Mapping[str, Answer], unanswered: Answer) -> Answer:
+    """Return the answer for the usual values of a field that is not stated. A yes names those for which it holds."""
+    if any(answer.status in REFUSED for answer in each.values()):
+        whole = of_alternatives(each)
+        return whole._replace(questions=unanswered.questions) if whole.status == OPEN else whole._replace(headline="")
+    good = {name: answer for name, answer in each.items() if answer.status == SUPPORTED}
+    if not good:
+        return unanswered
+    whole = of_alternatives(good)
+    # Where the one that is left names its releases, these say it.
+    is_said = len(good) == 1 and any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
+    only = () if is_said else (_only(field, joined(list(good), "or")),)
+    return whole._replace(headline="", assumed=(*only, *whole.assumed), questions=unanswered.questions)
+
+
+def of_releases(field: str, each: Mapping[str, Answer], *, in_support: int) -> Answer:
+    """Return the answer for the releases of a family, oldest first, that go with the rest; `in_support` is how many were tried."""
+    newest, found = list(each)[-1], {answer.status for answer in each.values()}
+    if found <= REFUSED:
+        # The first fault that most releases have is what the question is about.
+        faults = Counter(clause for answer in each.values() for clause in {finding.clause for finding in answer.findings})
+        release = max(reversed(list(each)), key=lambda release: faults[each[release].findings[0].clause])
+        return _for_the_family(each[release], field, release, alike=faults[each[release].findings[0].clause] == in_support > 1)
+    if found & REFUSED:
+        on, what = ("on", "the operating system") if field == _SYSTEM else ("for", "the product's release")
+        questions = (Asked(question_of(field), (field,), ""), *(asked for asked in each[newest].questions if field not in asked.fields))
+        headline = f"It depends on {what}: {_by_status({name_of(field, release): answer for release, answer in each.items()}, on)}"
+        return Answer(OPEN, headline, each[newest].involved, questions=questions[:5], read_on=each[newest].read_on, about=SEVERAL)._replace(
+            understood=each[newest].understood, not_understood=each[newest].not_understood
+        )
+    good = [release for release, answer in each.items() if answer.status == SUPPORTED]
+    if len(good) in (0, in_support):
+        answer = _for_the_family(each[newest], field, newest, alike=len(each) == in_support > 1 and len(found) == 1)
+        text = f"a release of {family_name(field, family_of(newest, field))} in support"
+        return answer._replace(assumed=(Assumed(text, (field,), None, ask=False, why="No release was named."), *answer.assumed))
+    best = _for_the_family(each[good[-1]], field, good[-1], alike=False) if len(good) > 1 else each[good[-1]]
+    only = _only(field, _in_short([name_of(field, release) for release in good]))
+    return best._replace(headline="", assumed=(only, *best.assumed), about=SEVERAL)
+
+
+def _only(field: str, names: str) -> Assumed:
+    text = f"it {'runs on' if field.startswith('nodes.') else 'is'} {names}"
+    return condition(text, why="The question does not say so.", fields=(field,))
+
+
+def _by_status(each: Mapping[str, Answer], preposition: str) -> str:
+    names: dict[str, list[str]] = {}
+    for name, answer in each.items():
+        names.setdefault(_WORDS.get(answer.status, "open"), []).append(name)
+    return "; ".join(f"{words} {preposition} {joined(own)}" for words, own in names.items())
+
+
+def _in_short(names: Sequence[str]) -> str:
+    """Return releases of one family as a choice.
+
+    >>> _in_short(["Acme 8", "Acme 9"])
+    'Acme 8 or 9'
+    """
+    family = names[0].rpartition(" ")[0]
+    return joined([names[0], *(name.removeprefix(f"{family} ") for name in names[1:])], "or")
+
+
+def _for_the_family(answer: Answer, field: str, release: str, *, alike: bool) -> Answer:
+    """Return the answer without the dates of the release that was tried; with the name of its family where all are `alike`."""
+    name = name_of(field, release)
+    family = family_name(field, family_of(release, field)) if alike else name
+    return answer._replace(
+        headline=answer.headline.replace(name, family),
+        findings=tuple(finding._replace(text=finding.text.replace(name, family)) for finding in answer.findings),
+        not_covered=tuple(question.replace(name, family) for question in answer.not_covered),
+        about=SEVERAL,
+    )

@@ -1,0 +1,208 @@
+"""Statements that give one field several values -> what they mean: alternatives, a change, unlike nodes, or nothing certain."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from supportable.ask.context import Context, facts_of
+from supportable.ask.matching import Fields
+from supportable.ask.statements import RELEASES, Span, Statement, Statements
+from supportable.evidence.names import name_of
+from supportable.facts.fields import FIELDS, family_of
+from supportable.facts.newer import BELONGS_TO
+from supportable.language.tokens import COMMA
+from supportable.policy.phrases import COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
+
+ALTERNATIVES_MAX = 4
+"""A longer list stays unrecognised: each of its members is judged with every member of the next list."""
+LISTS_MAX = 2
+
+_PRODUCT = "workload.product"
+_FIRST = (_PRODUCT, *RELEASES)
+_EITHER = frozenset({"or", "oder"})
+_LISTING = frozenset({*_EITHER, COMMA, "and", "und", "on", "with"})
+
+
+class Resolved(NamedTuple):
+    """One system that a question is about. `label` tells it from the alternatives; `doubtful` are the places that were given up."""
+
+    found: tuple[Statement, ...]
+    label: tuple[str, ...] = ()
+    accounted: frozenset[int] = frozenset()
+    doubtful: tuple[Span, ...] = ()
+    left_out: tuple[Span, ...] = ()
+
+
+class _Side(NamedTuple):
+    """One value of a field, and the statements that give it or belong to it: `SQL Server 2016` and `SP3`."""
+
+    value: object
+    statements: tuple[Statement, ...]
+
+
+class Resolver:
+    """Resolves the conflicts of one question. `pairs` are the entries that say what two values mean; `is_asked` tells tokens of questions."""
+
+    def __init__(self, read: Statements, context: Context, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
+        self.read, self.context, self.pairs, self.is_asked = read, context, pairs, is_asked
+
+    def systems(self) -> list[Resolved]:
+        """Return the systems that the question is about, each without conflicts."""
+        return [system for listed in self._ranges(Resolved(self.read.found)) for system in self._resolved(listed)]
+
+    def _ranges(self, system: Resolved) -> Iterator[Resolved]:
+        """Yield a system for each release of `2019 or later`."""
+        ranges = [(cue, span) for cue in (OR_LATER, OR_EARLIER) for span in self.read.cues.get(cue, ())]
+        if not ranges:
+            yield system
+            return
+        cue, (first, last) = ranges[0]
+        system = system._replace(doubtful=tuple(span for _, span in ranges[1:] if span[0] != first))
+        named = next((statement for statement in system.found if statement.last == first), None)
+        field = next((field for field in RELEASES if named and field in named.fields and len(named.fields) == 1), None)
+        family = FIELDS[field].family(family_of(named.fields[field], field)) if named and field else ()
+        place = family.index(str(named.fields[field])) if named and field else 0
+        meant = family[place:] if cue == OR_LATER else family[: place + 1][-ALTERNATIVES_MAX:]
+        if named is None or field is None or len(meant) > ALTERNATIVES_MAX:
+            found = tuple(statement for statement in system.found if statement is not named)
+            yield system._replace(found=found, doubtful=(*system.doubtful, (named.first if named else first, last)))
+            return
+        for value in meant:
+            found = tuple(named._replace(fields={field: value}) if statement is named else statement for statement in system.found)
+            yield system._replace(found=found, label=(name_of(field, value),))
+
+    def _resolved(self, system: Resolved) -> Iterator[Resolved]:
+        stated = dict.fromkeys(field for statement in system.found for field in _stated(statement) if field not in COUNTS)
+        for field in (*(field for field in _FIRST if field in stated), *stated):
+            sides = _sides(system.found, field)
+            if len(sides) > 1:
+                for meant in self._meanings(system, field, sides):
+                    yield from self._resolved(meant)
+                return
+        yield system
+
+    def _meanings(self, system: Resolved, field: str, sides: Sequence[_Side]) -> Iterator[Resolved]:
+        between = [self._between(left, right) for left, right in pairwise(sides)]
+        is_list = all(words <= _LISTING for words in between) and len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
+        if not (is_list and any(words & _EITHER for words in between)):
+            for pair in (pair for pair in self.pairs if (not pair.pair or field in pair.pair) and self.context.allows(pair)):
+                if (paired := self._paired(system, field, sides, pair)) is not None:
+                    yield paired._replace(accounted=paired.accounted | self.context.accounted_for(pair))
+                    return
+            is_list = is_list and field != _PRODUCT and all("and" in words or COMMA in words or not words for words in between)
+        if is_list and all(side.statements[0].phrase is None or any(words & _EITHER for words in between) for side in sides):
+            for side in sides:
+                label = self.read.written(side.statements[0].first, side.statements[0].last)
+                label = name_of(field, side.statements[0].fields[field]) if field in RELEASES else label
+                yield _keeping(system, field, side, sides)._replace(label=(*system.label, label))
+        else:
+            yield _without_contradiction(system, field, sides)
+
+    def _between(self, left: _Side, right: _Side) -> set[str]:
+        own = {place for statement in left.statements for place in range(statement.first, statement.last)}
+        places = range(left.statements[0].last, right.statements[0].first)
+        return {self.read.text.tokens[place].text for place in places if place not in own}
+
+    def _paired(self, system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
+        """Return the system as an entry of `pairs` reads it, `None` where the words do not say which value is meant."""
+        first, last = sides[0].statements[0].first, sides[0].statements[0].last
+        added = [Statement(first, last, facts, phrase=pair) for facts in [facts_of(pair.sets or ())] if facts]
+        if pair.keeps == "both":
+            kinds = tuple(_mapped(_facts_of(side, field), pair, keep=True) for side in sides)
+            if not any(kinds):
+                return None
+            last = max(side.statements[0].last for side in sides)
+            made = _keeping(system, field, sides[0], sides)
+            found = [
+                _without(statement, set().union(*kinds)) if statement in sides[0].statements else statement for statement in made.found
+            ]
+            return made._replace(found=(*found, Statement(first, last, {}, differ=kinds), *added))
+        kept = self._kept(pair.keeps, field, sides)
+        if kept is None:
+            return None
+        left = [side for side in sides if side is not kept][-1]
+        span = left.statements[0].first, left.statements[0].last
+        mapped = _mapped(_facts_of(left, field), pair, keep=False)
+        made = _keeping(system, field, kept, sides)
+        found = [*made.found, *([Statement(*span, mapped, phrase=pair)] if mapped else []), *added]
+        return made._replace(found=tuple(found), left_out=made.left_out if mapped else (*made.left_out, span))
+
+    def _kept(self, keeps: str, field: str, sides: Sequence[_Side]) -> _Side | None:
+        if keeps in ("first", "last"):
+            return sides[0 if keeps == "first" else -1]
+        if keeps in ("newer", "older"):
+            keys = [FIELDS[field].order_key(side.value) for side in sides]  # type: ignore[arg-type]
+            if None in keys or len({key[0] for key in keys if FIELDS[field].ordered and isinstance(key, tuple)}) > 1:
+                return None
+            return sides[keys.index((max if keeps == "newer" else min)(keys))]  # type: ignore[type-var]
+        if keeps == "asked":
+            asked = [side for side in sides if any(self.is_asked(statement.first) for statement in side.statements)]
+            return asked[0] if len(asked) == 1 else None
+        targets = {last for _, last in self.read.cues.get(TOWARDS, ())}
+        starts = {statement.last: statement.first for statement in self.read.found if field not in _stated(statement)}
+        return next((side for side in reversed(sides) if any(_follows(own.first, targets, starts) for own in side.statements)), None)
+
+
+def _follows(place: int, ends: set[int], starts: dict[int, int]) -> bool:
+    """Return whether a token comes right after one of some places, or after other names there: `to SQL Server 2022 Enterprise`."""
+    while place not in ends and place in starts:
+        place = starts[place]
+    return place in ends
+
+
+def _stated(statement: Statement) -> Fields:
+    """Return what a statement states; a release states its product."""
+    is_named = statement.phrase is None and _PRODUCT in statement.implied and RELEASES[0] in statement.fields
+    return {_PRODUCT: statement.implied[_PRODUCT], **statement.fields} if is_named else statement.fields
+
+
+def _sides(found: Sequence[Statement], field: str) -> list[_Side]:
+    sides: dict[object, list[Statement]] = {}
+    current: list[Statement] = []
+    for statement in sorted(found, key=lambda statement: statement.first):
+        facts = {**statement.implied, **statement.fields}
+        if field in _stated(statement):
+            current = sides.setdefault(_stated(statement)[field], [])
+            current.append(statement)
+        elif current and facts and statement.phrase is None and statement.first - current[-1].last < 3:
+            current += [statement] if facts.keys() <= set(BELONGS_TO.get(field, ())) else []
+    return [_Side(value, tuple(statements)) for value, statements in sides.items()]
+
+
+def _facts_of(side: _Side, field: str) -> Fields:
+    own = (field, *BELONGS_TO.get(field, ()))
+    return {
+        name: value for statement in side.statements for name, value in {**statement.implied, **statement.fields}.items() if name in own
+    }
+
+
+def _mapped(facts: Fields, pair: Phrase, *, keep: bool) -> Fields:
+    """Return facts under the fields that a pair gives them; with `keep`, those of nodes stay as they are."""
+    own = {field: value for field, value in facts.items() if keep and FIELDS[field].listing}
+    return own | {pair.other[field]: value for field, value in facts.items() if field in pair.other}
+
+
+def _without(statement: Statement, fields: set[str]) -> Statement:
+    kept = ({field: value for field, value in facts.items() if field not in fields} for facts in (statement.fields, statement.implied))
+    return statement._replace(fields=next(kept), implied=next(kept))
+
+
+def _keeping(system: Resolved, field: str, kept: _Side, sides: Sequence[_Side]) -> Resolved:
+    """Return the system without what the other sides say."""
+    dropped = [statement for side in sides if side is not kept for statement in side.statements]
+    own = {field, *BELONGS_TO.get(field, ())}
+    return system._replace(found=tuple(_without(statement, own) if statement in dropped else statement for statement in system.found))
+
+
+def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side]) -> Resolved:
+    """Return the system in which a phrase counts before a name and a denial before a mere mention; what loses is not recognised."""
+    denied = [side for side in sides if any(statement.denied for statement in side.statements)]
+    if denied and all(own.last - own.first == 1 for side in sides if side is not denied[0] for own in side.statements):
+        return _keeping(system, field, denied[0], sides)
+    by_phrase = [side for side in sides if any(statement.phrase for statement in side.statements)]
+    with_release = [side for side in sides if field == _PRODUCT and any(RELEASES[0] in own.fields for own in side.statements)]
+    kept = next(iter(with_release or by_phrase or (sides if field == _PRODUCT else ())), _Side(None, ()))
+    lost = [own for side in sides if side is not kept for own in side.statements if not own.phrase or len(own.fields) == 1]
+    return _keeping(system, field, kept, sides)._replace(doubtful=(*system.doubtful, *((own.first, own.last) for own in lost)))

@@ -1,0 +1,85 @@
+"""What a question is about as far as it has been read, which decides the phrases that count in it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from math import ceil, prod
+
+from supportable.ask.matching import Fields, Match, Slot, Text
+from supportable.facts.derived import conclude
+from supportable.facts.fact import ABSENT, Absent, Fact, Known, Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import fits
+from supportable.policy.phrases import COUNTS, Formula, Phrase, Setting, Settings
+
+VARIANTS_MAX = 8
+
+
+class _Named(dict[str, Value | _Absent]):
+    """Facts of which one that is not named is `none`."""
+
+    def __contains__(self, field: object) -> bool:
+        return True
+
+    def __missing__(self, field: str) -> _Absent:
+        return ABSENT
+
+
+class Context:
+    """The facts that were named, with what follows from them. Where a field has several values, a phrase may be for any of them."""
+
+    def __init__(self, text: Text, named: Iterable[Fields], *, clustered: bool) -> None:
+        self.text, self.clustered = text, clustered
+        pairs = list(dict.fromkeys(pair for fields in named for pair in fields.items() if pair[0] not in COUNTS))
+        first = dict(reversed(pairs))
+        others = [{**first, field: value} for field, value in pairs if first[field] != value]
+        self.variants = [_with_derived(variant) for variant in (first, *others[:VARIANTS_MAX])]
+
+    def knows(self, field: str) -> bool:
+        """Return whether a field was named, or follows."""
+        return field in self.variants[0].keys()  # noqa: SIM118 - `in` holds for every field
+
+    def allows(self, phrase: Phrase) -> bool:
+        """Return whether a phrase counts in this question."""
+        return (
+            phrase.clustered in (None, self.clustered)
+            and any(fits(phrase.when, variant) for variant in self.variants)
+            and all(map(self.text.matches, phrase.near))
+            and not any(map(self.text.matches, phrase.unless))
+        )
+
+    def accounted_for(self, phrase: Phrase) -> set[int]:
+        """Return the tokens that need no further understanding where a phrase counts."""
+        return {place for template in (*phrase.near, *phrase.also) for match in self.text.matches(template) for place in match.taken}
+
+
+def _with_derived(named: Fields) -> _Named:
+    facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, _Absent) else Known(value) for field, value in named.items()}
+    node = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
+    whole = {field: fact for field, fact in facts.items() if field not in node}
+    conclude(whole, [node], usual=True)
+    return _Named({field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (whole | node).items()} | dict(named))
+
+
+def facts_of(settings: Settings, match: Match | None = None, nodes: int | None = None) -> dict[str, Value | _Absent]:
+    """Return what a phrase sets. A field is left out where its slot is empty, or holds no value of it."""
+    found = {field: value_of(field, setting, match.slots if match else (), nodes) for field, setting in settings}
+    return {field: value for field, value in found.items() if value is not None}
+
+
+def value_of(field: str, setting: Setting, slots: Sequence[Slot], nodes: int | None = None) -> Value | _Absent | None:
+    """Return the value of one setting, `None` where it has none."""
+    if not isinstance(setting, Formula):
+        return setting
+    given: dict[int | str, Slot | None] = {"$nodes": nodes, **{f"${number}": slot for number, slot in enumerate(slots, 1)}}
+    terms = [[factor if isinstance(factor, int) else given.get(factor) for factor in term] for term in setting.terms]
+    factors = [factor for term in terms for factor in term]
+    if all(isinstance(factor, (int, float)) for factor in factors) and (field not in FIELDS or FIELDS[field].kind == "integer"):
+        # A fraction over a limit is over the limit.
+        return ceil(sum(prod(term) for term in terms))  # type: ignore[arg-type]
+    if len(factors) != 1 or factors[0] is None or field not in FIELDS:
+        return None
+    try:
+        return FIELDS[field].parse(f"{factors[0]:g}" if isinstance(factors[0], float) else str(factors[0]))
+    except ValueError:
+        return None

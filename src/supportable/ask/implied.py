@@ -1,0 +1,44 @@
+"""What a question implies without saying it: the cluster software that "cluster" means, the systems to try where none is named."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from supportable.ask.context import Context, facts_of
+from supportable.ask.matching import Fields, Text
+from supportable.policy.phrases import Phrase
+
+Candidates = Mapping[str, tuple[tuple[str, ...], ...]]
+"""By field, what may be meant where it is not stated: single values, or families of releases from the oldest on."""
+
+
+class Implied(NamedTuple):
+    """The entries of `implied` that count with the facts that each adds, the values to try, and the context with all of it."""
+
+    entries: tuple[tuple[Phrase, Fields], ...]
+    candidates: Candidates
+    context: Context
+
+
+def implied_by(
+    text: Text, named: Sequence[Fields], families: Candidates, *, entries: Iterable[Phrase], clustered: bool, nodes: int | None = None
+) -> Implied:
+    """Return what follows from the facts and the families of releases that are named. Nothing implied replaces anything named."""
+    candidates, left = dict(families), list(entries)
+    found: list[tuple[Phrase, Fields]] = []
+    while True:
+        # A family stands for its newest release.
+        newest = [{field: values[-1]} for field, groups in candidates.items() for values in groups if len(values) > 1]
+        context = Context(text, [*named, *(fields for _, fields in found), *newest], clustered=clustered)
+        while (entry := next(filter(context.allows, left), None)) is not None:
+            left.remove(entry)
+            facts = {field: value for field, value in facts_of(entry.sets or (), nodes=nodes).items() if not context.knows(field)}
+            tried = {field for field, _ in entry.tries if not context.knows(field) and field not in candidates}
+            candidates |= {field: tuple(values for own, values in entry.tries if own == field) for field in sorted(tried)}
+            if facts or tried or entry.alone is not None or not (entry.sets or entry.tries):
+                found.append((entry, facts))
+            if facts or tried:
+                break
+        else:
+            return Implied(tuple(found), candidates, context)

@@ -1,0 +1,88 @@
+"""Questions about one point and not about a whole system: the most nodes there may be, and what a maker says of its product alone."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+
+from supportable.answer.coverage import NAMING, Judged, is_life_cycle
+from supportable.answer.ground import Ground, ground_of
+from supportable.answer.parts import NOT_COVERED, POINT, SUPPORTED, Answer, Assumed, Fine
+from supportable.answer.settle import settle
+from supportable.answer.topics import conditions_of, fine_of
+from supportable.ask.combining import REFUSED
+from supportable.ask.reading import System, stated_facts
+from supportable.ask.systems import Engine
+from supportable.facts.conditions import Count, walk
+from supportable.facts.deployment import Deployment, Item, deployment_of
+from supportable.facts.fact import ABSENT
+from supportable.policy.clauses import fields_read
+from supportable.policy.compile import FALSE, TRUE, UNKNOWN
+
+_REST = Assumed("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was named.")
+_OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
+
+
+def most_nodes(system: System, engine: Engine) -> Answer | None:
+    """Return the greatest number of nodes with which the answer is yes, and the rule that one more would break; `None` without one."""
+    clauses = {clause.id: clause for compiled in engine.packs for clause in compiled.pack.clauses}
+    conditions = (part for clause in clauses.values() if clause.requires is not None for part in walk(clause.requires))
+    bounds = sorted({part.bound for part in conditions if isinstance(part, Count) and part.operator == "at_most" and part.bound > 1})
+
+    def of_size(nodes: int) -> Answer:
+        return engine.meant(_with_nodes(system.deployment, nodes), system.candidates)
+
+    place = bisect_left(bounds, True, key=lambda bound: of_size(bound + 1).status != SUPPORTED)
+    if place == len(bounds):
+        return None
+    within, beyond = of_size(bounds[place]), of_size(bounds[place] + 1)
+    if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
+        return beyond._replace(
+            headline=f"At least {bounds[place]} nodes; no document known here names the limit", fine=within.fine, about=POINT
+        )
+    if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.findings[0].clause not in clauses:
+        return None
+    rule = beyond.findings[0]
+    limit = Fine(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
+    return within._replace(headline=f"Up to {bounds[place]} nodes. {within.headline}", fine=(limit, *within.fine), about=POINT)
+
+
+def _with_nodes(deployment: Deployment, count: int) -> Deployment:
+    nodes = deployment.listing("nodes")
+    first = nodes.items[0] if nodes.items else Item("", {}, {})
+    items = tuple(first._replace(name=f"node {number}") for number in range(1, count + 1))
+    listings = {**deployment.listings, "nodes": nodes._replace(items=items, complete=True, reason="")}
+    owners = deployment.facts.get("workload.possible_owners")
+    facts = {**deployment.facts, **({"workload.possible_owners": owners._replace(value=count)} if hasattr(owners, "value") else {})}  # type: ignore[union-attr,call-arg]
+    return deployment_of(deployment.name, facts, listings)._replace(words=deployment.words)
+
+
+def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer | None:
+    """Return the yes of a maker to a question about its product alone; `None` unless its clauses read and allow all that is stated."""
+    judgement = engine.judged(system.deployment)
+    ground = ground_of(judgement)
+    settled = settle(ground)
+    packs = tuple(pack for verdict in judgement.verdicts for pack in verdict.packs if pack.skipped is None)
+    every = Ground(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
+    speaking = [judged for judged in every if judged.clause.part_of or judged.clause.id in (system.alone or ())]
+    holding = sorted((judged for judged in speaking if judged.code == TRUE), key=lambda judged: not judged.clause.part_of)
+    read = {
+        field for judged in (*holding, *settled.judged) if judged.code == TRUE for field in fields_read(judged.clause, judged.pack.matrices)
+    }
+    stated = {field for field, value in stated_facts(system.deployment).items() if value is not ABSENT}
+    if (
+        not holding
+        or unanswered.not_understood
+        or not stated <= {*read, *NAMING, *_OF_RELEASES}
+        or any(map(_is_against, (*speaking, *settled.judged)))
+    ):
+        return None
+    if system.alone and not any(judged.clause.id in system.alone for judged in holding):
+        return None
+    issuers = tuple(sorted({judged.pack.issuer for judged in (*holding, *settled.judged) if judged.code == TRUE}))
+    answer = Answer(SUPPORTED, "", issuers, fine=tuple(map(fine_of, holding)), assumed=(*conditions_of(holding), _REST), about=POINT)
+    return engine.headed(answer._replace(understood=unanswered.understood, read_on=unanswered.read_on))
+
+
+def _is_against(judged: Judged) -> bool:
+    """Return whether a requirement fails, or a life cycle does not know the release."""
+    return judged.clause.kind == "requirement" and (judged.code == FALSE or (judged.code == UNKNOWN and is_life_cycle(judged.pack)))

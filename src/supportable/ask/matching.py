@@ -1,0 +1,142 @@
+"""Matches templates against the tokens of a question and the names that were recognised in it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from supportable.evidence.names.understanding import Understood
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.fields import FIELDS, family_of
+from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Template, keys_of
+from supportable.language.tokens import COMMA, STOP, Token
+from supportable.language.words import word_list
+
+Fields = Mapping[str, Value | _Absent]
+Slot = Value | float | _Absent
+
+GAP_MAX = 10
+"""So many tokens a gap skips; a name counts as one."""
+STEPS_MAX = 5_000
+"""So many parts of a template are tried from one token, however many gaps it has."""
+
+_UNITS: Mapping[str, Mapping[str, float]] = {
+    "gb": {"mb": 1 / 1024, "gb": 1, "gib": 1, "gig": 1, "gigabyt": 1, "tb": 1024, "tib": 1024, "terabyt": 1024, "pb": 1024**2, "petabyt": 1024**2},
+    "ms": {"ms": 1, "millisecond": 1, "s": 1000, "sec": 1000, "second": 1000, "2th": 1000, "sekunden": 1000, "min": 60_000, "minut": 60_000},
+    "days": {"hour": 1 / 24, "day": 1, "week": 7, "month": 30, "year": 365},
+}  # fmt: skip
+
+
+class Name(NamedTuple):
+    """A recognised name: the tokens from `first` up to `last`, and what it may mean. That of a family of releases means each of them."""
+
+    first: int
+    last: int
+    meanings: tuple[Fields, ...]
+    implied: Fields
+
+
+class Match(NamedTuple):
+    """The tokens from `first` up to `last`, those among them that the template takes for itself, and the values of its slots."""
+
+    first: int
+    last: int
+    taken: tuple[int, ...] = ()
+    slots: tuple[Slot, ...] = ()
+
+
+class Text:
+    """The tokens of a question with the names among them."""
+
+    def __init__(self, tokens: Sequence[Token], understood: Understood) -> None:
+        self.tokens = tokens
+        self.stems = frozenset(token.stem for token in tokens)
+        said = [(part.start, part.end, (part.fields,), part.implied) for part in understood.said]
+        said += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
+        self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in said if (span := self.span(start, end))]
+        self.name_at = {place: name for name in self.names for place in range(name.first, name.last)}
+        self._found: dict[Template, list[Match]] = {}
+        self._steps = 0
+
+    def span(self, start: int, end: int) -> tuple[int, int] | None:
+        """Return the tokens that lie in a part of the text."""
+        inside = [place for place, token in enumerate(self.tokens) if token.start < end and start < token.end]
+        return (inside[0], inside[-1] + 1) if inside else None
+
+    def matches(self, template: Template) -> list[Match]:
+        """Return the match from each token on that takes most tokens, and of these the shortest."""
+        if template not in self._found:
+            keys = keys_of(template)
+            starts = range(len(self.tokens)) if keys is None or not keys.isdisjoint(self.stems) else ()
+            best = (min(self._from(template, place), key=lambda match: (-len(match.taken), match.last), default=None) for place in starts)
+            self._found[template] = [match for match in best if match is not None and match.last > match.first]
+        return self._found[template]
+
+    def _from(self, template: Template, place: int) -> Iterator[Match]:
+        self._steps = 0
+        return self._sequence(template, 0, Match(place, place))
+
+    def _sequence(self, template: Template, index: int, match: Match) -> Iterator[Match]:
+        self._steps += 1
+        if index == len(template):
+            yield match
+        elif self._steps < STEPS_MAX:
+            for longer in self._part(*template[index], match):
+                yield from self._sequence(template, index + 1, longer)
+
+    def _part(self, kind: str, content: Template | tuple[Template, ...] | str, match: Match) -> Iterator[Match]:
+        place = match.last
+        if kind in (WORD, EXACT):
+            if place < len(self.tokens) and self.tokens[place][kind == EXACT] == content:
+                yield Match(match.first, place + 1, (*match.taken, place), match.slots)
+        elif isinstance(content, str):
+            yield from self._gap(content, match) if kind == GAP else self._slot(content, match)
+        elif kind == CHOICE:
+            yield from (longer for option in content for longer in self._sequence(option, 0, match))  # type: ignore[arg-type]
+        elif kind == BESIDE:
+            yield from (longer._replace(taken=match.taken) for longer in self._sequence(content, 0, match))  # type: ignore[arg-type]
+        elif kind == NOT_BEFORE and next(self._sequence(content, 0, match), None) is None:  # type: ignore[arg-type]
+            yield match
+
+    def _gap(self, kind: str, match: Match) -> Iterator[Match]:
+        yield match
+        place, small = match.last, word_list("small")
+        for _ in range(GAP_MAX):
+            if place >= len(self.tokens) or self.tokens[place].stem == STOP:
+                return
+            name, word = self.name_at.get(place), self.tokens[place].text
+            if name is None and kind != ANY_WORDS and (kind == NAMES or not (word in small or word == COMMA)):
+                return
+            # A template may go on inside a name: `group` of `availability group`.
+            yield from (match._replace(last=inner) for inner in range(place + 1, name.last if name else 0))
+            place = name.last if name else place + 1
+            yield match._replace(last=place)
+
+    def _slot(self, slot: str, match: Match) -> Iterator[Match]:
+        place = match.last
+        found = None if place >= len(self.tokens) else self._name(slot, place) if "." in slot else self._amount(slot, place)
+        if found is not None:
+            yield Match(match.first, found[1], (*match.taken, *range(place, found[1])), (*match.slots, found[0]))
+
+    def _name(self, slot: str, place: int) -> tuple[Slot, int] | None:
+        name, (field, _, wanted) = self.name_at.get(place), slot.partition("=")
+        if name is None or name.first != place:
+            return None
+        values = [meaning[field] for meaning in (*name.meanings, name.implied) if field in meaning]
+        values = [
+            value for value in values if not wanted or wanted == value or (FIELDS[field].ordered and wanted == family_of(value, field))
+        ]
+        return (values[-1], name.last) if values else None
+
+    def _amount(self, slot: str, place: int) -> tuple[Slot, int] | None:
+        token = self.tokens[place]
+        if slot == "ordinal":
+            return None if token.ordinal is None else (token.ordinal, place + 1)
+        if slot == "version":
+            return (token.text, place + 1) if token.text.replace(".", "").isdecimal() else None
+        if token.number is None or (slot == "year" and not (len(token.text) == 4 and 1995 < token.number < 2040)):
+            return None
+        if slot not in _UNITS:
+            return token.number, place + 1
+        unit = _UNITS[slot].get(self.tokens[place + 1].stem) if place + 1 < len(self.tokens) else None
+        return None if unit is None else (token.number * unit, place + 2)

@@ -1,0 +1,113 @@
+"""A question -> its tokens, with a family's name before each bare release and with turns of speech read as the plain word."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from supportable.ask.context import Context, value_of
+from supportable.ask.matching import Match, Text
+from supportable.evidence.names import name_of, understand
+from supportable.evidence.names.understanding import mentions_in
+from supportable.facts.fields import FIELDS, family_of
+from supportable.language.tokens import Token, stem_of, tokens_of
+from supportable.language.words import is_plain
+from supportable.policy.phrases import Formula, Phrase
+
+Family = tuple[str, str]
+"""A field, and the name of a family of its values."""
+
+_RELEASES = ("workload.release", "nodes.os.release")
+
+
+def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
+    """Return the words with the name of its family before each release that has none.
+
+    A phrase may say whose release it is. One that is `weak` only marks it, and gives way to the families that the question names.
+    """
+    context = Context(text, named_in(text), clustered=False)
+    marked: dict[int, Phrase] = {}
+    for phrase in sorted((phrase for phrase in phrases if phrase.release_of and context.allows(phrase)), key=lambda phrase: phrase.weak):
+        for place in (match.taken[0] for template in phrase.say for match in text.matches(template) if match.taken):
+            if phrase.weak or (phrase.release_of and _has(phrase.release_of, text.tokens[place])):
+                marked.setdefault(place, phrase)
+    for place, phrase in sorted(marked.items(), reverse=True):
+        token, name = text.tokens[place], text.name_at.get(place)
+        if phrase.release_of is None or (name is not None and (name.first < place or phrase.weak)):
+            continue
+        if phrase.weak and place and _is_another_product(words, text, place - 1):
+            continue
+        families = [*(_named_families(text, context, place) if phrase.weak else ()), phrase.release_of]
+        if family := next((family for family in families if _has(family, token)), None):
+            words = f"{words[: token.start]}{family_name(*family)} {words[token.start :]}"
+    return words
+
+
+def named_in(text: Text) -> Iterator[dict[str, object]]:
+    """Yield what each name says; that of a family stands for its newest release."""
+    return ({**name.implied, **name.meanings[-1]} for name in text.names)
+
+
+def family_name(field: str, family: str) -> str:
+    """Return what a family of releases is called.
+
+    >>> family_name("nodes.os.release", "windows")
+    'Windows Server'
+    """
+    name = name_of(field, FIELDS[field].family(family)[-1])
+    return name.rpartition(" ")[0] or name
+
+
+def _has(family: Family, token: Token) -> bool:
+    return family[0] in understand(f"{family_name(*family)} {token.text}").fields
+
+
+def _is_another_product(words: str, text: Text, place: int) -> bool:
+    token = text.tokens[place]
+    return place not in text.name_at and words[token.start].isupper() and token.start > 0 and not is_plain(token.text)
+
+
+def _named_families(text: Text, context: Context, place: int) -> Iterator[Family]:
+    """Yield the families that are named, the nearest before a token first, and then that of the product."""
+    before = [name for name in text.names if name.first < place]
+    for name in sorted(before, key=lambda name: -name.first):
+        yield from ((field, family_of(name.meanings[-1][field], field)) for field in _RELEASES if field in name.meanings[-1])
+        if (product := name.meanings[-1].get("workload.product")) in FIELDS[_RELEASES[0]].family_names:
+            yield _RELEASES[0], str(product)
+    product = context.variants[0]["workload.product"]
+    if product in FIELDS[_RELEASES[0]].family_names:
+        yield _RELEASES[0], str(product)
+
+
+def text_of(words: str) -> Text:
+    """Return the tokens and names of some words."""
+    return Text(tokens_of(words), mentions_in(words))
+
+
+def with_plain_words(words: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
+    """Return the tokens in which each phrase with `reads_as` is that word, and the places of the words that were replaced."""
+    context = Context(text, named_in(text), clustered=False)
+    usable = [phrase for phrase in phrases if phrase.reads_as]
+    found = [(phrase, match) for phrase in usable for template in phrase.say for match in text.matches(template) if match.taken]
+    tokens: dict[int, Token | None] = {}
+    for phrase, match in sorted(found, key=lambda pair: -len(pair[1].taken)):
+        if tokens.keys().isdisjoint(match.taken) and context.allows(phrase):
+            tokens |= {**dict.fromkeys(match.taken), match.taken[0]: _plain_word(phrase, match, text)}
+    if not tokens:
+        return text, []
+    replaced = [(text.tokens[place].start, text.tokens[place].end) for place in tokens]
+    kept = [token for place, old in enumerate(text.tokens) if (token := tokens.get(place, old)) is not None]
+    return Text(kept, mentions_in(blanked(words, replaced))), replaced
+
+
+def _plain_word(phrase: Phrase, match: Match, text: Text) -> Token:
+    word = str(value_of("", phrase.reads_as, match.slots)) if isinstance(phrase.reads_as, Formula) else phrase.reads_as
+    adjacent = [place for offset, place in enumerate(match.taken) if place == match.taken[0] + offset]
+    return Token(stem_of(word), word, text.tokens[adjacent[0]].start, text.tokens[adjacent[-1]].end)
+
+
+def blanked(words: str, places: Sequence[tuple[int, int]]) -> str:
+    """Return the words with blanks at some places, so that all other places stay what they are."""
+    letters = list(words)
+    for start, end in places:
+        letters[start:end] = " " * (end - start)
+    return "".join(letters)

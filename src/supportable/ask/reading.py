@@ -1,0 +1,203 @@
+"""What somebody typed -> the systems that it describes, as facts and nothing more, and the words that were not recognised."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import cycle
+from typing import NamedTuple
+
+from supportable.answer.parts import Assumed, Understood
+from supportable.answer.sentences import day_in_words
+from supportable.answer.topics import condition
+from supportable.ask.conflicts import Resolved, Resolver
+from supportable.ask.implied import Candidates, implied_by
+from supportable.ask.matching import Fields
+from supportable.ask.posts import asks, bare, sentence_places
+from supportable.ask.spelling import slips_in, without_slips
+from supportable.ask.statements import Statement, Statements, is_clustered, statements_in
+from supportable.ask.times import DAY, time_asked
+from supportable.ask.unrecognised import Unrecognised, unrecognised_in
+from supportable.evidence.names.telling import told
+from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.fact import ABSENT, ASKED, QUESTION, Listed, Observation, Source, Words
+from supportable.facts.fields import FIELDS, family_of
+from supportable.policy.phrases import COUNTS, NODES, NODES_ADDED, NODES_IN_THE_END, phrases_for
+from supportable.policy.question import Question
+from supportable.search.query import TEXT_MAX
+
+NODES_MAX = 200
+"""Three times what any vendor allows. A greater number is not taken for nodes, because each release that is tried would have them all."""
+
+_Seen = Observation | Listed | Words
+
+
+class System(NamedTuple):
+    """One system that a question is about; `label` tells it from the alternatives.
+
+    `candidates` are the values to try for what is not stated, `conditions` the implied facts that a yes has to name. `alone` is set
+    where the question may be about one product by itself, and has the clauses that speak for that product.
+    """
+
+    deployment: Deployment
+    label: str = ""
+    candidates: Candidates = {}  # noqa: RUF012 - never changed
+    conditions: tuple[Assumed, ...] = ()
+    alone: tuple[str, ...] | None = None
+
+
+class Parsed(NamedTuple):
+    """A question as it was read. `passed_over` are words around it that need not be recognised; `remarks` tell the asker what was done.
+
+    `day` is the day that its words ask about, where that is not the day of asking.
+    """
+
+    text: str
+    systems: tuple[System, ...]
+    cues: frozenset[str]
+    passed_over: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()
+    remarks: tuple[Understood, ...] = ()
+    day: str = ""
+
+    @property
+    def deployment(self) -> Deployment:
+        """The deployment of the first system."""
+        return self.systems[0].deployment
+
+    def of_its_day(self, question: Question) -> Question:
+        """Return the question for the day that is asked about."""
+        return question._replace(as_of=self.day, now="") if self.day else question
+
+
+def parse(words: str, today: str = "") -> Parsed:
+    """Return how a question is read; without `today` a time that it names is not recognised."""
+    typed = bare(words[:TEXT_MAX])
+    remarks = [Understood(word, f"read as `{meant}`", {}) for word, meant in slips_in(typed).items()]
+    text = without_slips(typed)
+    time = time_asked(text, today) if today else None
+    if time:
+        text = " ".join("".join(text.rsplit(time.words, 1)).split())
+        remarks.append(Understood(time.words, f"judged for {day_in_words(time.day)}", {}))
+    if today:
+        text = DAY.sub(
+            lambda day: "" if day[2] == today[:4] or (day[1].lower() in ("after", "since") and day[2] < today[:4]) else day[0], text
+        )
+    read = statements_in(text)
+    asking = [(start, end) for start, end in sentence_places(read.words) if asks(read.words[start:end])]
+    named = [facts for statement in read.found for facts in (statement.fields, statement.implied)]
+    entries, clustered = phrases_for("implied", read.text.stems), is_clustered(read.found, read.cues)
+    context = implied_by(read.text, named, read.families, entries=entries, clustered=clustered).context
+    resolver = Resolver(
+        read, context, phrases_for("pairs", read.text.stems), lambda at: any(a <= read.text.tokens[at].start < b for a, b in asking)
+    )
+    cut = (f"all after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
+    resolved = resolver.systems()
+    made = [_system(read, system, cut) for system in resolved]
+    left_out = tuple(read.written(*span) for span in (*read.skipped, *resolved[0].left_out))
+    passed_over = made[0][1].passed_over
+    remarks += [Understood(part, "about another system, and not judged", {}) for part in left_out]
+    remarks += [Understood(", ".join(passed_over), "beside the point, and not judged", {})] if passed_over else []
+    day = time.day if time and time.day != today else ""
+    return Parsed(read.words, tuple(system for system, _ in made), frozenset(read.cues), passed_over, left_out, tuple(remarks), day)
+
+
+def deployment_of_words(words: str) -> Deployment:
+    """Return the deployment that a question describes."""
+    return parse(words).deployment
+
+
+def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[System, Unrecognised]:
+    count, counting, miscounted = _count(system.found)
+    kinds = [statement for statement in system.found if statement.differ]
+    stated = list(_stated(system.found))
+    named = [*(facts for _, facts in stated), *(kind for statement in kinds for kind in statement.differ)]
+    known = {field for facts in named for field in facts}
+    families = {field: families for field, families in read.families.items() if field not in known}
+    entries = phrases_for("implied", read.text.stems)
+    implied = implied_by(read.text, named, families, entries=entries, clustered=is_clustered(system.found, read.cues), nodes=count)
+    added = [(entry.because, facts) for entry, facts in implied.entries if facts]
+    is_single = not (count or kinds) and any(facts.get("cluster.service") is ABSENT for facts in (*named, *(facts for _, facts in added)))
+    size = 1 if is_single else count or max([2, *(len(statement.differ) for statement in kinds)])
+    nodes = tuple(f"node {number}" for number in range(1, size + 1))
+    said = [*((read.written(statement.first, statement.last), facts) for statement, facts in stated), *added]
+    seen: list[_Seen] = []
+    if counting or is_single:
+        single = next((words for words, facts in said if facts.get("cluster.service") is ABSENT), "")
+        seen.append(Listed("nodes", nodes, Source(ASKED, None, read.written(counting.first, counting.last) if counting else single)))
+    seen += [part for words, facts in said for part in _observed(words, facts, nodes)]
+    seen += [
+        part for statement in kinds for part in _observed_kinds(read.written(statement.first, statement.last), statement.differ, nodes)
+    ]
+    accounted = system.accounted.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
+    left = unrecognised_in(read, system._replace(accounted=accounted, doubtful=(*system.doubtful, *miscounted)))
+    other_families = [] if _are_of_one_family(read, named) else ["two operating systems"]
+    seen += [Words(words, "", (), Source(ASKED, None, read.words)) for words in (*cut, *left.words, *other_families)]
+    conditions = tuple(
+        condition(entry.provided, why="The question does not say so.", fields=tuple(facts))
+        for entry, facts in implied.entries
+        if entry.provided
+    )
+    alone = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
+    made = System(assemble(QUESTION, seen), " and ".join(system.label), implied.candidates, conditions)
+    return made._replace(alone=tuple(clause for clauses in alone for clause in clauses) if alone else None), left
+
+
+def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
+    """Return whether a family that is named without a release is that of a release which is named, if any is."""
+    for field, families in read.families.items():
+        stated = {family_of(facts[field], field) for facts in named if field in facts}
+        if stated and not stated & {family_of(family[-1], field) for family in families}:
+            return False
+    return True
+
+
+def _count(found: Sequence[Statement]) -> tuple[int | None, Statement | None, list[tuple[int, int]]]:
+    """Return the number of nodes, the statement that gives it, and the places of other numbers of nodes."""
+
+    def giving(key: str) -> list[tuple[int, Statement]]:
+        stated = [(statement.fields.get(key), statement) for statement in found]
+        weak = [(statement.implied.get(key), statement) for statement in found]
+        numbers = [[(number, statement) for number, statement in pairs if isinstance(number, int)] for pairs in (stated, weak)]
+        return numbers[0] or numbers[1][:1]
+
+    now, added, final = giving(NODES), giving(NODES_ADDED), giving(NODES_IN_THE_END)
+    if not (now or final):
+        return None, None, [(statement.first, statement.last) for number, statement in added if number > 1]
+    count, statement = final[-1] if final else (now[0][0] + sum(number for number, _ in added), now[0][1])
+    others = [] if final else [(other.first, other.last) for number, other in now if number not in (now[0][0], count)]
+    return (count, statement, others) if 0 < count <= NODES_MAX else (None, None, [(statement.first, statement.last)])
+
+
+def _stated(found: Sequence[Statement]) -> Iterator[tuple[Statement, Fields]]:
+    """Yield what each statement adds, those of phrases first; what is only implied gives way to what is stated."""
+    explicit = {field for statement in found for facts in (statement.fields, *statement.differ) for field in facts}
+    taken = set(COUNTS)
+    for statement in sorted(found, key=lambda statement: statement.phrase is None):
+        facts = {**{field: value for field, value in statement.implied.items() if field not in explicit}, **statement.fields}
+        if new := {field: value for field, value in facts.items() if field not in taken}:
+            taken |= new.keys()
+            yield statement, new
+
+
+def _observed(words: str, facts: Fields, nodes: Sequence[str]) -> Iterator[_Seen]:
+    source = Source(ASKED, None, words)
+    for field, value in facts.items():
+        yield from (Observation(field, value, source, item) for item in _items(field, nodes))
+    yield Words(words, told(facts), tuple(facts.items()), source)
+
+
+def _observed_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_Seen]:
+    source = Source(ASKED, None, words)
+    for node, kind in zip(nodes, cycle(kinds), strict=False):
+        yield from (Observation(field, value, source, node) for field, value in kind.items() if FIELDS[field].listing)
+    yield Words(words, " and ".join(map(told, kinds)), tuple(kinds[0].items()), source)
+
+
+def _items(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
+    listing = FIELDS[field].listing
+    return (None,) if listing is None else nodes if listing == "nodes" else (f"{listing.removesuffix('s')} 1",)
+
+
+def stated_facts(deployment: Deployment) -> Mapping[str, object]:
+    """Return the facts that words gave a deployment."""
+    return {field: value for words in deployment.words for field, value in words.fields}

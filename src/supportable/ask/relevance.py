@@ -1,0 +1,52 @@
+"""Words that nothing understood, in the story around a question -> whether the answer may hang on them.
+
+They may where they deny, compare or count; look like a name; are what something runs on or with; or are a subject of vendors' rules.
+"""
+
+from __future__ import annotations
+
+import re
+
+from supportable.language.words import is_everyday, is_plain, word_list
+
+_TURNING = re.compile(
+    r"(?i)no|not|non|never|none|neither|nor|without|cannot|\w+n't|except|off|un\w+ed|differ\w*|mix\w*|mismatch\w*|another|more|less|fewer"
+    r"|older|newer|higher|lower|itself|themselves|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(?:twen"
+    r"|thir|for|fif|six)ty"
+    r"|hundred|thousand|second|multiple|several|many|nicht|ohne|kein\w*"
+)
+_MEANS = r"\b(?:on|onto|in|into|with|over|via|as|under|behind|through|us(?:e[sd]?|ing)|run(?:s|ning)?|install\w*|enabl\w+|auf|mit|über)"
+_HAVING = r"\b(?:ha(?:s|ve)|are)"
+_SHARING = re.compile(r"(?i)\bonly (?:one|on|in|a)\b|\bsame (?:\w+ )?(?:host|server|machine|node|disk|LUN|volume|drive|database|time)")
+_SMALL_WORDS = frozenset({"same", "other", "only", "single", "old", "instead", "together", "inside", "separate", "dedicated", "long"})
+"""After a preposition, too, these name no thing."""
+
+
+def is_turning(word: str) -> bool:
+    """Return whether a word denies, compares or counts."""
+    return _TURNING.fullmatch(word) is not None
+
+
+def may_decide(words: str, sentence: str) -> bool:
+    """Return whether words of a sentence may be what a vendor rules on.
+
+    >>> told = "We span both towns overnight, on floppies, with ZFS, renamed"
+    >>> [may_decide(one, told) for one in ("span", "towns overnight", "floppies", "ZFS", "renamed")]
+    [False, False, True, True, True]
+    """
+    own = words[0].lower() + words[1:] if sentence.startswith(words) else words
+    parts = [one for one in re.split("[ /]", own) if not is_plain(one)]
+    if re.search(r"(?i)\bsame\b|\bonly\b", words) and _SHARING.search(sentence):
+        return True
+    if own.islower() and is_everyday(own):
+        return _follows(_MEANS, words, sentence=sentence)
+    if any(not re.fullmatch("[a-z]{3,}", one) or is_turning(one) or one.startswith(tuple(word_list("subjects"))) for one in parts):
+        return True
+    # Names in small letters: `zfs`, `drbd`.
+    if any(not re.search("[aeiouy]", one) for one in parts):
+        return True
+    return _follows(f"(?:{_MEANS}|{_HAVING})", words, sentence=sentence) and not _SMALL_WORDS.issuperset(parts)
+
+
+def _follows(leading: str, words: str, *, sentence: str) -> bool:
+    return re.search(rf"(?i){leading} (?:(?:an?|the|our|my|one|some|its) )?(?:\w+ and )?{re.escape(words)}", sentence) is not None

@@ -1,0 +1,64 @@
+"""A text and what was understood of it -> the other words that add nothing: repetitions, and denials of what is no part of a system.
+
+Mind that `dynamic memory and dynamic disks` repeats a word for another thing, `two nodes and two witnesses` a number; and
+`we do not use it` denies whatever was named before.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+
+from supportable.ask.relevance import is_turning
+from supportable.ask.statements import Span
+from supportable.language.tokens import stem_of
+from supportable.language.words import is_everyday, is_part, is_plain
+
+_WORD = re.compile(r"\w+(?:['./:=-]\w+)*")
+_CLAUSE = re.compile(r"(?i)(?:(?!\b(?:and|but|so|because|while|although|though)\b)(?:[^.,;:?!()]|\.(?=\w)))+")
+_POINTING = re.compile(r"(?i)\b(?:the|this|that|these|those|its|our|my|all) $")
+_OF_THE_NODES = re.compile(r"(?i) (?:(?:node|member|server|host|machine|VM|replica)s?\b|of them)")
+_MORE = re.compile(r"(?i)\b(?:and|plus|another|other|add\w*|lose|losing|remov\w+|evict\w*) (?:\w+ )?$")
+_DENIAL = re.compile(r"(?i)no|not|never|cannot|\w+n't|only|without")
+_PERSON = re.compile(r"(?i)\b(?:I|we|you|he|she|boss|manager|management|team|customer|client|finance)\b")
+_STANDING_FOR = re.compile(r"(?i)\b(?:it|one|ones|them|that|this|those|these|either|any|both|all|each|so|such)\b")
+_DOING = re.compile(r"(?i)\b(?:us(?:e|ed|ing)|ha(?:ve|s|d)|do|did|need|want|run|buy|bought|pay|got|get|install\w*|enabl\w+|configur\w+)$")
+
+
+def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[object]) -> Iterator[Span]:
+    """Yield the places of words that add nothing to the `understood` ones, which give these `numbers`.
+
+    >>> text = "We cannot afford a consultant. Is eight allowed in an availability group, and is the group covered?"
+    >>> [text[start:end] for start, end in needless_in(text, [(54, 72)], numbers={8})]
+    ['cannot', 'eight', 'group']
+    """
+    said = {word.casefold() for start, end in understood for word in re.findall(r"\w+(?:\.\d+)*", text[start:end])}
+    for clause in _CLAUSE.finditer(text):
+        technical = any(start < clause.end() and clause.start() < end for start, end in understood)
+        for word in _WORD.finditer(text, *clause.span()):
+            before, after = text[clause.start() : word.start()], text[word.end() : clause.end()]
+            if _DENIAL.fullmatch(word[0]):
+                needless = not technical and _denies_no_part(before, after)
+            elif stem_of(word[0].lower()) in map(str, numbers):
+                needless = not _MORE.search(before) and (
+                    _stands_alone(after) or bool(_POINTING.search(before) and _OF_THE_NODES.match(after))
+                )
+            else:
+                named = not word[0].islower() or _POINTING.search(before) is not None
+                needless = named and word[0].casefold() in said and not is_turning(word[0]) and _stands_alone(after)
+            if needless and not any(start <= word.start() < end for start, end in understood):
+                yield word.span()
+
+
+def _stands_alone(after: str) -> bool:
+    """Whether what follows a word names no thing that the word would describe."""
+    following = _WORD.search(after)
+    return following is None or (is_plain(following[0]) and not is_part(following[0]))
+
+
+def _denies_no_part(before: str, after: str) -> bool:
+    """Whether somebody denies something of daily life, and says what."""
+    words = _WORD.findall(f"{before} {after}")
+    ordinary = all((is_plain(one) or is_everyday(one)) and not is_part(one) for one in words)
+    told = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())
+    return bool(ordinary and told and _PERSON.search(before))

@@ -1,0 +1,155 @@
+"""One system of a question -> the engine's answer. Where the question leaves something unsaid, the answers for what it may mean.
+
+People ask "may a cluster run on domain controllers?" and mean any release in support, at any size.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+
+from supportable.answer.coverage import can_answer, fields_required, is_life_cycle
+from supportable.answer.ground import ground_of
+from supportable.answer.headline import headline
+from supportable.answer.make import answer_of
+from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer
+from supportable.answer.unreleased import is_early
+from supportable.answer.whatever import with_fact
+from supportable.ask.combining import REFUSED, of_candidates, of_releases
+from supportable.ask.implied import Candidates
+from supportable.ask.normalising import family_name
+from supportable.ask.which import product_on_system
+from supportable.evidence.names import name_of
+from supportable.facts.deployment import Deployment, deployment_of, derive
+from supportable.facts.fact import ABSENT, ASKED, Source
+from supportable.facts.fields import FIELDS, family_of
+from supportable.policy.compile import Compiled
+from supportable.policy.question import Question
+from supportable.verdict.judge import Judgement, judge
+
+SYSTEM, RELEASE = "nodes.os.release", "workload.release"
+TRIED = Source(ASKED, None, "not named")
+RELEASES_MAX = 5
+"""So many releases of a family are tried together, the newest first; older ones only where those decide nothing."""
+SIZES = (2, 3)
+"""Two nodes have rules of their own, and odd and even numbers differ in their votes."""
+
+
+class Engine:
+    """Answers deployments by the packs of one day."""
+
+    def __init__(self, packs: Sequence[Compiled], question: Question) -> None:
+        self.packs, self.question = packs, question
+
+    def judged(self, deployment: Deployment) -> Judgement:
+        """Return the strict verdicts."""
+        return Judgement(deployment, judge(deployment, self.packs), as_of=self.question.as_of, known=self.question.known)
+
+    def answer(self, deployment: Deployment) -> Answer:
+        """Return the answer that `check` gives."""
+        return answer_of(self.judged(deployment))
+
+    def headed(self, answer: Answer) -> Answer:
+        """Return a combined answer with a headline."""
+        return answer if answer.headline else answer._replace(headline=headline(answer, answer.read_on, self.question.as_of))
+
+    @cached_property
+    def life_cycles(self) -> dict[str, list[str]]:
+        """The fields that each requirement of a life cycle is about."""
+        packs = [compiled.pack for compiled in self.packs if is_life_cycle(compiled.pack)]
+        return {clause.id: fields_required(clause, pack) for pack in packs for clause in pack.clauses}
+
+    @cached_property
+    def pairings(self) -> frozenset[str]:
+        """The clauses that say which release of a product goes with which system."""
+        needed = product_on_system()
+        return frozenset(
+            clause.id for compiled in self.packs for clause in compiled.pack.clauses if can_answer(needed, clause, compiled.pack)
+        )
+
+    def meant(self, deployment: Deployment, candidates: Candidates) -> Answer:
+        """Return the answer for a deployment; where that decides nothing, the answer for all that it may mean."""
+        answer = self.answer(deployment)
+        if answer.status in REFUSED or answer.findings:
+            return answer
+        product = str(derive(deployment, for_answer=True).values.get("workload.product"))
+        if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
+            found = self._over_releases(deployment, RELEASE, releases, candidates)
+            return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _is_alike(found, answer) else answer
+        waiting = {field for asked in answer.questions for field in asked.fields} if answer.status == OPEN else set()
+        field = next((field for field in candidates if field in waiting and not _is_known(field, deployment)), None)
+        if field is None:
+            return self._at_any_size(deployment, answer) if answer.status != SUPPORTED else answer
+        others = {other: groups for other, groups in candidates.items() if other != field}
+        each = {
+            _name(field, values): self._over_releases(deployment, field, values, others)
+            if len(values) > 1
+            else self.meant(with_fact(deployment, field, values[0], source=TRIED), others)
+            for values in candidates[field]
+        }
+        is_family = len(each) == 1 and len(candidates[field][0]) > 1
+        return next(iter(each.values())) if is_family else self.headed(of_candidates(field, each, answer))
+
+    def _over_releases(self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates) -> Answer:
+        """Return one answer for the releases in support, or for those of the product's own time."""
+        tried = self._each_release(deployment, field, releases, candidates)
+        each: dict[str, Answer] = {}
+        for release, answer in tried:
+            if any(field in self.life_cycles.get(finding.clause, ()) for finding in answer.findings):
+                each = each or {release: answer}
+                break
+            each = {release: answer, **each}
+            # A product of old times ran on the systems of its time, and no document speaks of it on later ones.
+            if len(each) >= RELEASES_MAX and any(other.status != NOT_COVERED for other in each.values()):
+                break
+        # Nobody means a system that the product does not run on, while there is another.
+        fitting = {release: answer for release, answer in each.items() if self.pairings.isdisjoint(own.clause for own in answer.findings)}
+        whole = of_releases(field, (fitting if field == SYSTEM else each) or each, in_support=len(each))
+        if len(each) > 1:
+            dated = [fine for fine in whole.fine if field in self.life_cycles.get(fine.clause, ())]
+            whole = whole._replace(fine=tuple(fine for fine in whole.fine if fine not in dated), until=None, ends=None)
+        return self.headed(whole)
+
+    def _each_release(
+        self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates
+    ) -> Iterator[tuple[str, Answer]]:
+        """Yield the answer for each release that was out on the day, the newest first."""
+        is_out = False
+        for release in reversed(releases):
+            tried = with_fact(deployment, field, release, source=TRIED)
+            if not is_out and release != releases[0]:
+                ground = ground_of(self.judged(tried))
+                if is_early(ground.run(ground.known), field):
+                    continue
+            is_out = True
+            yield release, self.meant(tried, candidates)
+
+    def _at_any_size(self, deployment: Deployment, unanswered: Answer) -> Answer:
+        """Return the faults that a cluster whose nodes were not counted has at every size, if there are any."""
+        nodes = deployment.listing("nodes")
+        if deployment.values.get("cluster.service", ABSENT) is ABSENT or not nodes.items or nodes.complete:
+            return unanswered
+        each: list[Answer] = []
+        for size in SIZES:
+            items = tuple(nodes.items[place % len(nodes.items)]._replace(name=f"node {place + 1}") for place in range(size))
+            listings = {**deployment.listings, "nodes": nodes._replace(items=items, complete=True, reason="")}
+            each.append(self.answer(deployment_of(deployment.name, deployment.facts, listings)._replace(words=deployment.words)))
+            if each[-1].status not in REFUSED:
+                return unanswered
+        shared = set.intersection(*({finding.clause for finding in answer.findings if finding.unless is None} for answer in each))
+        if each[0].findings[0].clause not in shared:
+            return unanswered
+        return each[0]._replace(findings=tuple(finding for finding in each[0].findings if finding.clause in shared), about=SEVERAL)
+
+
+def _is_alike(found: Answer, unanswered: Answer) -> bool:
+    """Return whether the answers for all releases tell no more than the one without a release."""
+    return not found.questions or found.questions[0].fields != (RELEASE,) or found.headline == unanswered.headline
+
+
+def _is_known(field: str, deployment: Deployment) -> bool:
+    return field in deployment.values or any(field in node.values for node in deployment.listing("nodes").items)
+
+
+def _name(field: str, values: Sequence[str]) -> str:
+    return family_name(field, family_of(values[-1], field)) if len(values) > 1 else name_of(field, values[0])

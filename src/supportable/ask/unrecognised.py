@@ -1,0 +1,111 @@
+"""The words of a question that gave no fact: those that may be its point, and those of the story around it that may be passed over.
+
+Where the question points back ("Is this supported?"), any word before it may be its point.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from enum import Enum, auto
+from itertools import pairwise
+from typing import NamedTuple
+
+from supportable.answer.coverage import NAMING
+from supportable.ask.conflicts import Resolved
+from supportable.ask.posts import POINTING_BACK, asks, sentence_places
+from supportable.ask.relevance import may_decide
+from supportable.ask.repetitions import needless_in
+from supportable.ask.statements import Span, Statements
+from supportable.ask.times import DAY
+from supportable.language.words import is_everyday, is_plain
+from supportable.policy.phrases import END_OF_SUPPORT
+
+_WORD = re.compile(r"\w+(?:['./:=-]\w+)*")
+_BACK = re.compile(rf"(?i)\b(?:{POINTING_BACK})\b")
+_WISH = re.compile(
+    r"(?i)\b(?:want\w*|like to|plan\w*|intend\w*|going to|will|would|try\w*|think\w*|consider\w*|idea|propos\w*|need to|möchten?|wollen)\b"
+)
+_PARTS = re.compile(
+    r"(?i)\b(?:(?:disk|drive|volume|node|member|replica|adapter|NIC|link|file|LUN)s?|storage|data|witness|hypervisor|domains|forests"
+    r"|(?:it|they) (?:runs?|uses?))\b"
+)
+"""A sentence with one of these says how the system is built."""
+
+
+class Unrecognised(NamedTuple):
+    """The words that keep the answer from being a yes, and those that do not."""
+
+    words: tuple[str, ...]
+    passed_over: tuple[str, ...]
+
+
+class _Care(Enum):
+    """Which unrecognised words of a sentence count; never those of daily life."""
+
+    NONE = auto()
+    RELEVANT = auto()
+    ALL = auto()
+
+
+def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
+    """Return the words that gave no fact, neighbours together."""
+    tokens = read.text.tokens
+    doubtful = [(tokens[first].start, tokens[last - 1].end) for first, last in (*read.doubtful, *system.doubtful)]
+    doubtful += [day.span() for day in DAY.finditer(read.words)]
+    counting, passed = [read.words[start:end] for start, end in doubtful], []
+    care = _care(read, system)
+    for start, end in _runs(read, system, doubtful):
+        first, last = next(span for span in care if span[0] <= start <= span[1])
+        words = read.words[start:end]
+        is_light = care[first, last] is _Care.RELEVANT or is_everyday(words)
+        passes = care[first, last] is _Care.NONE or (is_light and not may_decide(words, read.words[first:last]))
+        (passed if passes else counting).append(words)
+    return Unrecognised(tuple(dict.fromkeys(counting)), tuple(dict.fromkeys(words for words in passed if words not in counting)))
+
+
+def _runs(read: Statements, system: Resolved, doubtful: list[Span]) -> list[Span]:
+    text, tokens = read.words, read.text.tokens
+    understood = [(tokens[statement.first].start, tokens[statement.last - 1].end) for statement in read.found]
+    numbers = {value for statement in read.found for value in statement.fields.values() if type(value) is int} - {0, 1}
+    idle = [*doubtful, *needless_in(text, understood, numbers=numbers)]
+    idle += [(tokens[place].start, tokens[place].end) for place in read.accounted | system.accounted]
+    runs: list[Span] = []
+    for word in _WORD.finditer(text):
+        if not all(map(is_plain, _unread_parts(word, read, idle))):
+            first = runs.pop()[0] if runs and text[runs[-1][1] : word.start()] == " " else word.start()
+            runs.append((first, word.end()))
+    return runs
+
+
+def _unread_parts(word: re.Match[str], read: Statements, idle: list[Span]) -> Iterator[str]:
+    for part in re.finditer(r"[^-/:=_]+", word[0]):
+        places = range(word.start() + part.start(), word.start() + part.end())
+        if any(any(start <= at < end for start, end in read.unread) and not any(start <= at < end for start, end in idle) for at in places):
+            yield part[0]
+
+
+def _care(read: Statements, system: Resolved) -> dict[Span, _Care]:
+    """Return which words of each sentence have to be recognised."""
+    text, sentences = read.words, sentence_places(read.words)
+    asking = [span for span in sentences if asks(text[slice(*span)])] or sentences
+    question = " ".join(text[slice(*span)] for span in asking)
+    inside = [own for own in system.found if any(start <= read.text.tokens[own.first].start < end for start, end in asking)]
+    asked = {field for statement in inside for field in statement.fields}
+    has_a_point, points_back = (
+        any(field not in NAMING and not field.endswith(("edition", "nodes")) for field in asked),
+        _BACK.search(question),
+    )
+    named = len(asked - {"workload.product", "nodes.virtual"})
+    # "Is this release supported?" asks about all that was told.
+    is_whole = named > 1 or (named == 1 and (END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", question)))
+    last = next((span for span, following in pairwise(sentences) if following in asking), None)
+
+    def care(span: Span) -> _Care:
+        # What somebody means to do is asked about, too.
+        wished = _WISH.search(text, *span)
+        if span not in asking and not points_back and (has_a_point or (is_whole and not wished)):
+            return _Care.RELEVANT if _PARTS.search(text, *span) else _Care.NONE
+        return _Care.ALL if span in asking or wished or (points_back and span == last) else _Care.RELEVANT
+
+    return {span: care(span) for span in sentences}

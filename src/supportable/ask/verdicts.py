@@ -1,0 +1,97 @@
+"""A question as it was read -> the engine's answer for the facts in it. `reply` decides whether that answer is shown."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from textwrap import shorten
+
+from supportable.answer.parts import NOT_COVERED, OPEN, POINT, SUPPORTED, Answer
+from supportable.answer.questions import IDENTITY
+from supportable.answer.sentences import day_in_words, joined
+from supportable.ask.combining import REFUSED, of_alternatives
+from supportable.ask.life_cycle import life_cycle
+from supportable.ask.lookups import most_nodes, product_alone
+from supportable.ask.next_question import rule_waiting_for
+from supportable.ask.reading import Parsed, System
+from supportable.ask.systems import RELEASE, Engine
+from supportable.ask.which import which
+from supportable.evidence.names import issuer_called
+from supportable.evidence.plain_values import Answers, with_answers
+from supportable.policy.compile import Compiled
+from supportable.policy.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
+from supportable.policy.question import Question
+from supportable.verdict.issuers import of_issuers
+from supportable.verdict.judge import Judgement
+
+ASIDE_MAX = 50
+"""So many characters of a part that was left out stand in a headline."""
+
+_IDENTITY = tuple(question.field for question in IDENTITY)
+_ADDRESSED = re.compile(
+    r"(?i)\b(?:does|will|would|did) (\w+(?: \w+)?)(?: \w+)? (?:support|allow)\b"
+    r"|\b(?:supported by|(?:OK|okay|fine) (?:with|for|by)|per|according to) (\w+(?: \w+)?)"
+)
+
+
+def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Question, given: Answers) -> Judgement:
+    """Return the judgement, with its answer, by packs that are ready; facts that are `given` count in place of the words."""
+    systems = [system._replace(deployment=with_answers(system.deployment, given)) for system in parsed.systems]
+    engine = Engine(packs, question)
+    answer = _of_systems(systems, parsed, engine)
+    if answer.status == NOT_COVERED and len(answer.involved) > 1 and (vendor := _addressed(parsed.text, answer.involved)):
+        # Only another vendor may be silent. Its no would have counted.
+        own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
+        if own.status in (SUPPORTED, *REFUSED):
+            answer = own._replace(
+                headline=f"{own.headline}. Of the other vendors no document answers: {answer.not_covered[0]}", about=POINT
+            )
+    if (parsed.passed_over or parsed.left_out) and answer.status == SUPPORTED:
+        others = joined(
+            [f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in parsed.left_out[:3]] or ["some words around the question"]
+        )
+        answer = answer._replace(headline=f"{answer.headline}{'' if answer.headline.endswith('?') else '.'} Not judged: {others}")
+    if parsed.day:
+        answer = answer._replace(headline=f"As of {day_in_words(parsed.day)}: {answer.headline}")
+    return engine.judged(systems[0].deployment)._replace(answer=answer._replace(understood=(*answer.understood, *parsed.remarks)))
+
+
+def _addressed(text: str, involved: Sequence[str]) -> str | None:
+    """Return the one vendor whom a question asks."""
+    names = [found[1] or found[2] for found in _ADDRESSED.finditer(text)]
+    asked = {issuer_called(words) for name in names for words in (name, name.split()[0])} & set(involved)
+    return asked.pop() if len(asked) == 1 else None
+
+
+def _of_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Answer:
+    each = {system.label: _of_system(system, parsed, engine) for system in systems}
+    return engine.headed(of_alternatives(each)) if len(each) > 1 else each[systems[0].label]
+
+
+def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
+    deployment = system.deployment
+    looked_up = which(deployment, engine.packs) if WHICH in parsed.cues else None
+    looked_up = looked_up or (life_cycle(engine.judged(deployment)) if END_OF_SUPPORT in parsed.cues else None)
+    looked_up = looked_up or (most_nodes(system, engine) if MOST_NODES in parsed.cues else None)
+    if looked_up is not None:
+        return looked_up
+    answer = engine.meant(deployment, system.candidates)
+    if answer.status == OPEN and not answer.findings and any(asked.fields[0] in _IDENTITY for asked in answer.questions):
+        # A release, and nothing that it runs on or with: whether that is supported is a question about its days.
+        looked_up = product_alone(system, answer, engine) if system.alone is not None else None
+        looked_up = looked_up or (life_cycle(engine.judged(deployment)) if "?" in parsed.text else None)
+        answer = looked_up or answer
+    if answer.status == SUPPORTED and system.conditions:
+        answer = engine.headed(answer._replace(headline="", assumed=(*system.conditions, *answer.assumed)))
+    return _with_reason(answer, system, engine)
+
+
+def _with_reason(answer: Answer, system: System, engine: Engine) -> Answer:
+    """Return an open answer with the rule that waits for its first question: that rule is often all that the asker wants to know."""
+    if answer.status != OPEN or answer.findings or answer.not_understood or not answer.questions:
+        return answer
+    field = answer.questions[0].fields[0]
+    if field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *_IDENTITY):
+        return answer
+    rule = rule_waiting_for(engine.judged(system.deployment)._replace(answer=answer), field)
+    return answer._replace(headline=f"{answer.headline} {rule}".rstrip())

@@ -1,0 +1,1 @@
+"""English and German as far as questions need them: tokens, templates and word lists. Nothing here knows a vendor."""

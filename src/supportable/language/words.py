@@ -1,0 +1,47 @@
+"""The word lists beside this file, and the forms of a word."""
+
+from __future__ import annotations
+
+import re
+from functools import cache
+from pathlib import Path
+
+_ENDING = re.compile(r"(?:s|es|ed|ing|ly)$")
+_APOSTROPHE = re.compile(r"'(?:s|re|ve|ll|d|m)$")
+
+
+@cache
+def word_list(name: str) -> frozenset[str]:
+    """Return the words of `NAME.txt`."""
+    lines = (Path(__file__).parent / f"{name}.txt").read_text("utf-8").splitlines()
+    return frozenset(" ".join(line for line in lines if not line.startswith("#")).split())
+
+
+def is_plain(word: str) -> bool:
+    """Return whether a word, in any of its forms, says nothing of a system.
+
+    >>> [is_plain(word) for word in ("We're", "planning", "officially", "DAS", "iSCSI", "different")]
+    [True, True, True, False, False, False]
+    """
+    if word in word_list("not_plain") or word.casefold() in word_list("not_plain"):
+        return False
+    return not word_list("plain").isdisjoint(forms_of(word)) or is_part(word)
+
+
+def is_part(word: str) -> bool:
+    """Return whether a plain word names a part that any system has."""
+    return not word_list("parts").isdisjoint(forms_of(word))
+
+
+def is_everyday(words: str) -> bool:
+    """Return whether these are words of daily life, which name nothing that a system has or does."""
+    return all(is_plain(word) or not word_list("everyday").isdisjoint(forms_of(word)) for word in re.split("[ /-]", words))
+
+
+def forms_of(word: str) -> tuple[str, ...]:
+    """Return a word in small letters, and what it may be a form of."""
+    bare = _APOSTROPHE.sub("", word.casefold())
+    stem = _ENDING.sub("", bare)
+    if stem == bare or len(stem) < 2:
+        return (bare,)
+    return bare, stem, f"{stem}e", stem.removesuffix("al"), re.sub("i$", "y", stem), stem[:-1] if stem[-1] == stem[-2] else stem

@@ -1,0 +1,81 @@
+# Turns of speech, counts and words that say nothing. Nothing here is about a vendor.
+
+terms:
+  kind: "(physical|virtual|cluster|mailbox|new|fresh|spare|identical|bare-metal|certified|validated|file|full|small|existing|production|failover|domain-joined|workgroup|ordinary|plain|dedicated|server)"
+  counted: "{names} [{=<kind>}] {names} [{=<kind>}] {names}"
+  really: "[(really|still|even|actually)]"
+  grow: "(grow|expand|extend|scale|go|come|increase|bring|take|shrink|reduce)"
+
+phrases:
+  # "Do I need a witness?" asks about a cluster without one, "must they be the same?" about different ones.
+  - say:
+      - "(do|does|will|would) (i|we|you|one) <really> (need|have to (use|have|configure)) {!to}"
+      - "{=(do|does) ...} <really> (need|require) {!to}"
+      - "is {!not} ... <really> (required!|mandatory|necessary|needed!|optional)"
+      - "(do|does|did|have|has) not (have|use|buy|bought|purchase|pay for|paid for|got)"
+      - "[have] never (configured|set up|added|ran|run|bought|done|use|take)"
+      - "(decided against|no longer (use|have)|stopped using|get rid of|omit|leave out)"
+    unless: ["(same|identical|matching)", "(i|we) need to"]
+    reads_as: without
+  - say: ["{=(must|(have|need) to|need|require|necessary|required|mandatory) ...} [exactly] [exact] (same|identical|matching)"]
+    near: ["(do|does|must|is it)"]
+    reads_as: different
+  - {say: ["(more than|beyond|mehr als) {number}"], unless: ["(no|not|never) [(have|need|use|run|go|grow)] (more than|beyond)", "beyond {year}"], reads_as: $1 + 1}
+  - {say: ["(no|not|never) [(have|need|use|run|go|grow)] (more than|beyond) {number}"], reads_as: $1}
+  - {say: ["or ((do|does|will|would) ... (need|have to)|(must|should) (i|we|it|they)|only|just|is it only)"], cue: skips-clause}
+  - {say: ["(double|act|serve) as"], reads_as: be}
+
+  - say:
+      - <no>
+      - "(neither|nor|disable|deactivate|skip|avoid|forgo|abandon|decline|cancel|zero|(turn|switch) off) [(using|any)]"
+    cue: denies-next
+  - say:
+      - "[(is|are|was|set to|to|being|has been|ist|sind)] [(turned|switched)] (off|false|disabled|deactivated|deaktiviert|ausgeschaltet|abgeschaltet)"
+      - "[(is|are|was|ist)] (not|nicht) (enabled|used|configured|active|in use|aktiv|aktiviert|konfiguriert|genutzt|eingerichtet)"
+      - "(no|nein|aus|0) {=,}"
+    cue: denies-previous
+  - {say: ["(to|onto|into|auf|nach) [new]"], cue: towards}
+  - {say: ["(or|and) (later|newer|higher|above|up {!to})", onward], cue: or-later}
+  - {say: ["(or|and) (older|earlier|lower|below)"], cue: or-earlier}
+  - say: ["(which|what|welche|welcher|welches) [(is|are)] [supported] [server] {=(version|release|os|operating|betriebssystem|platform|linux|{workload.product}|{nodes.os.release})}"]
+    cue: which
+  - say:
+      - "(end of (life|support)|eol|eos|life-cycle) [date]"
+      - "(how [much] (long|longer)|end [date]|expire|wie lange|maintained!|error correction|(general|vendor|community) support)"
+      - "(still|until when|currently|(in|under) [premier] support|any-more|out of support|noch)"
+    cue: end-of-support
+  - say: ["(how many|(max|maximum) [number of]) [cluster] <machine>", node limit, wie viele knoten]
+    unless: ["(need|minimum|least|require|without)"]
+    cue: most-nodes
+    sets: {}
+  - say:
+      - "(cluster|ha|high-availability|highly available|fail-over|hochverfügbar|hochverfügbarkeit|knoten|node|replica|members! {!of}|witness|quorum)"
+      - "(rolling (upgrade|update)|(how many|max|maximum) ... <machine>)"
+    cue: cluster
+
+  - {say: ["{!one!} {number} [x] <counted> <machine> {!{year}}"], sets: {nodes: $1}}
+  - {say: ["{!one!} {number} [x] <counted> <vm>", "{number} x {={nodes.os.release}}"], sets: {nodes: $1}, weak: true}
+  - {say: ["{number} x {=...} and {number} x"], sets: {nodes: $1 + $2}}
+  - {say: ["single (node|machine|member)", "one node {={names} cluster}"], sets: {nodes: 1}}
+  - {say: ["{ordinal} [cluster] <node>"], near: [<joining>], sets: {nodes.in_the_end: $1}}
+  - {say: ["<grow> [(it|out|up|down|cluster)] to {number} [<machine>]", "from {=...} to {number} <machine>", "{number} [<machine>] in total"], clustered: true, sets: {nodes.in_the_end: $1}}
+  - {say: ["from {number} [<machine>] to {number} [<machine>]"], near: [<grow>, <machine>], sets: {nodes.in_the_end: $2}}
+  - {say: ["{=add} {number} (more|additional|extra|new) [<machine>] {!<disk>}", "{number} (more|additional|extra) <machine>"], sets: {nodes.added: $1}}
+  - {say: ["{=add} another (one|<machine>)"], sets: {nodes.added: 1}}
+  - say: ["{number} <counted> <machine> (per|(in|at|on) each [of]) {number} <site>", "{number} <counted> <machine> (per|(in|at|on) each) <site> ~ {number} <site>"]
+    sets: {nodes.in_the_end: $1 * $2, cluster.geographically_dispersed: true}
+  - {say: ["{number} <counted> <machine> (per|(in|at|on) (each|every)) <site>"], sets: {nodes.in_the_end: $1 * 2, cluster.geographically_dispersed: true}}
+
+  # Words that would open or change a name beside them.
+  - {say: [before, until, as, "on-prem", on-premises], sets: {}}
+
+implied:
+  - {clustered: false, when: {workload.topology: none, cluster.service: none}, sets: {cluster.service: none, workload.topology: none}, because: no cluster named}
+  - {when: {nodes.live_migration: true, nodes.hypervisor: {present: true}}, sets: {nodes.cloud: none}, because: no cloud named}
+
+pairs:
+  - {pair: [nodes.os.release, nodes.os.service_pack, nodes.os.minor_release, nodes.os.architecture], keeps: both, clustered: true, near: ["(<rolling>|<joining>|<one-node>|same {names} cluster)"], also: ["(temporary|temporarily|together|upgrade|different|other|another)"]}
+  - {pair: workload.release, keeps: both, clustered: true, other: {workload.release: nodes.workload_release}, near: ["(<rolling>|<joining>|<one-node>|(same|one) {workload.topology})"], also: ["(temporary|temporarily|together|different|other|another|same)"]}
+  - {pair: any, keeps: target, near: ["(move|migrate|migration|switch|change|shift|go|re-host|re-platform|replace|swap|convert)"]}
+  - {pair: [nodes.os.release, nodes.os.service_pack, nodes.os.minor_release, nodes.os.architecture], keeps: both, clustered: true, near: ["(and|und|plus)"], unless: [<upgrade>, "{nodes.os.release} ... (and|und) ... (distributed|clusters!)"]}
+  - {pair: any, keeps: asked, unless: [<joining>, <upgrade>, co-exist]}

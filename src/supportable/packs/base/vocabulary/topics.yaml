@@ -1,0 +1,42 @@
+# Topics that several vendors rule on. Their packs add the words that count for their products.
+topics:
+  bitlocker: {name: BitLocker}
+  antivirus: {name: antivirus software}
+  ipv6: {name: IPv6}
+  ipv6-only: {name: IPv6 without IPv4}
+  nic-teaming: {name: NIC teaming}
+  single-nic: {name: a single network adapter}
+  several-subnets: {name: nodes in several subnets}
+  iscsi: {name: iSCSI storage}
+  fibre-channel: {name: Fibre Channel storage}
+  san: {name: storage on a SAN}
+  local-disks: {name: local disks}
+  nfs: {name: NFS storage}
+  smb-storage: {name: storage on an SMB share}
+  refs: {name: ReFS}
+  deduplication: {name: data deduplication}
+  thin-provisioning: {name: thin provisioning}
+  vm-snapshots: {name: VM snapshots}
+  storage-migration: {name: live migration of virtual disks}
+  fault-tolerance: {name: a hypervisor's fault tolerance}
+  nested-virtualisation: {name: nested virtualisation}
+  containers: {name: containers}
+  different-hardware: {name: nodes with different hardware}
+  different-patch-levels: {name: nodes with different updates}
+  different-editions: {name: nodes with different editions}
+  physical-and-virtual-nodes: {name: physical and virtual nodes in one cluster}
+  availability-zones: {name: nodes in several availability zones}
+  several-regions: {name: nodes in several regions of a cloud}
+  renaming-nodes: {name: renaming a node}
+  changing-domain: {name: moving to another domain}
+  memory-gb: {name: memory of a node in GB, kind: integer}
+  cores: {name: processor cores of a node, kind: integer}
+  volume-size-gb: {name: size of a volume in GB, kind: integer}
+  database-size-gb: {name: size of a database in GB, kind: integer}
+  upgrade-from: {name: in-place upgrade from, like: workload.release}
+  upgrade-from-service-pack: {name: service pack before the upgrade, kind: integer}
+  upgrade-from-cumulative-update: {name: cumulative update before the upgrade, kind: integer}
+  upgrade-from-edition: {name: edition before the upgrade, like: workload.edition}
+  os-upgrade-from: {name: in-place upgrade of the operating system from, like: nodes.os.release}
+  os-upgrade-from-service-pack: {name: service pack of the operating system before the upgrade, kind: integer}
+  beside-release: {name: running beside, like: workload.release}

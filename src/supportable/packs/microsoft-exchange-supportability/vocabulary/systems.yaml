@@ -1,0 +1,11 @@
+# What questions about Exchange leave unsaid.
+context: {workload.product: exchange-server}
+
+phrases:
+  - {say: ["{=(to|and|or|with|from|of|on|is|for|can)} (se!|subscription)"], release_of: exchange-server}
+
+implied:
+  - when: {nodes.os.release: {at_least: windows-server-2025}}
+    sets: {nodes.credential_guard: false}
+    because: Credential Guard not mentioned
+    provided: you switch Credential Guard off (Windows Server 2025 has it on by default)

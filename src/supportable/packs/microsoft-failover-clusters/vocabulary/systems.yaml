@@ -1,0 +1,25 @@
+# What questions about Windows leave unsaid.
+phrases:
+  - {say: ["{year} {!(vm|virtual|user|mailbox|database|ms|gb|mb|iops)}"], release_of: windows, weak: true}
+  - say:
+      - "{=(on|auf|under|level|<dc>|os|operating system) [(are|is|still|from|to|of|run|new)] [(on|to)]} {year}"
+      - "{=(server|s2d|storage spaces direct|wsfc|sofs|hyper-v)} {year}"
+      - "{year} {=[r2] (core|datacenter|<dc>|domain|forest|functional|hyper-v|host|guest|file server|s2d)}"
+    unless: ["(primary|secondary) ~ on {year}"]
+    release_of: windows
+
+implied:
+  - when: {workload.product: [exchange-server, hyper-v, file-server, print-server, dhcp-server]}
+    tries: {nodes.os.release: windows}
+  - {when: {cluster.service: mscs}, tries: {nodes.os.release: windows}}
+  - {clustered: true, when: {nodes.os.release: {family: windows}}, sets: {cluster.service: mscs}, because: a cluster on Windows}
+  - when: {nodes.os.release: {family: windows}, workload.topology: [availability-group, failover-cluster-instance, scale-out-file-server]}
+    sets: {cluster.service: mscs}
+    because: a cluster on Windows
+  - near: ["(failover cluster|witness|fsw)"]
+    unless: [linux]
+    when: {nodes.os.release: none, workload.product: [none, other, sql-server]}
+    sets: {cluster.service: mscs}
+    because: a failover cluster
+  - when: {nodes.os.release: {family: windows}, nodes.virtual: true}
+    tries: {nodes.hypervisor: [vmware, hyper-v]}

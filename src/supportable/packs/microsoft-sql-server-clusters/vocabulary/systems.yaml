@@ -1,0 +1,18 @@
+# What questions about SQL Server leave unsaid.
+terms:
+  linux: "(linux|docker|kubernetes|k8s|podman|openshift {!virtualization}|pacemaker|corosync|stonith|sbd|xfs|ext3|ext4|btrfs|mssql-conf|mssql-server|serviceguard|cluster type external|aks|eks|gke)"
+
+phrases:
+  - {say: ["(ag|aoag|always-on {!(failover|fci)})"], sets: {workload.topology: availability-group}, cue: cluster, when: {workload.product: [sql-server, none]}}
+
+implied:
+  - {when: {workload.product: sql-server}, near: [<linux>], unless: [windows], tries: {nodes.os.release: rhel}}
+  - {when: {workload.product: sql-server}, unless: [<linux>, "(rocky|alma|almalinux|centos|debian|fedora)"], tries: {nodes.os.release: windows}}
+  - {when: {workload.product: sql-server, cluster.service: {present: true}}, tries: {workload.topology: [availability-group, failover-cluster-instance]}}
+  - when: {workload.product: sql-server, cluster.service: {present: true}, workload.topology: {is_not: availability-group}}
+    sets: {workload.possible_owners: $nodes}
+    because: every node may run the instance
+  - {clustered: true, when: {workload.product: sql-server, nodes.os.release: {family: ubuntu}}, sets: {cluster.service: pacemaker}, because: a cluster on Ubuntu}
+  - when: {workload.product: sql-server, nodes.os.release: {family: [rhel, sles, ubuntu]}, workload.topology: {present: true}}
+    sets: {cluster.service: pacemaker}
+    because: a cluster on Linux

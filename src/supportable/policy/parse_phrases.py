@@ -1,0 +1,198 @@
+"""The keys `phrases`, `implied`, `pairs`, `terms` and `context` of a vocabulary file, and the words of its `topics`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache
+from pickle import dumps
+
+from supportable.facts.conditions import All
+from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.scopes import ALWAYS
+from supportable.files.strict_yaml import read_marked
+from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.language.templates import Template, TemplateError, keys_of, parse_template, slots_of
+from supportable.policy.pack_files import BASE
+from supportable.policy.parse_conditions import parse_scope, parse_topics
+from supportable.policy.parse_values import flag_of, mapping_of, mappings_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.phrases import AMOUNTS, COUNTS, CUES, KEEPS, Formula, Indexed, Phrase, Setting, Settings
+
+_CONTEXT = ("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not")
+_OF_WORDS = (*_CONTEXT, "implies", "denied", "differ", "cue", "weak")
+_KEYS = {
+    "topics": ("name", "kind", "like", "phrases", *_OF_WORDS),
+    "phrases": ("say", *_OF_WORDS, "reads_as", "release_of", "unknown"),
+    "implied": (*_CONTEXT, "because", "provided", "tries", "alone"),
+    "pairs": ("pair", "keeps", "other", *_CONTEXT),
+}
+_FACTOR = re.compile(r"\$[1-9]|\$nodes|\d{1,9}")
+_RELEASES = ("nodes.os.release", "workload.release")
+
+
+def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
+    """Return the words of a file's topics, and its `phrases`."""
+    reader, found = _Reader(file, problems), []
+    for name, entry in mappings_of(file, "topics", Problems()):
+        phrase, topic = reader.phrase(entry, "topics"), USES + name.text
+        if phrase.say and topic in TOPICS:
+            found.append(phrase._replace(sets=(*_used([topic], phrase.sets), *(phrase.sets or ()))))
+    for entry in tables_of(file, "phrases", problems, optional=True):
+        found.append(reader.phrase(entry, "phrases"))
+        if not found[-1].say:
+            problems.say("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
+    return [_indexed(phrase, [keys_of(template) for template in phrase.say]) for phrase in found]
+
+
+def parse_implied(file: Table, problems: Problems) -> list[Indexed]:
+    """Return what a question implies without saying it."""
+    return _entries(file, "implied", problems)
+
+
+def parse_pairs(file: Table, problems: Problems) -> list[Indexed]:
+    """Return what two values of one field mean."""
+    return _entries(file, "pairs", problems)
+
+
+def _entries(file: Table, key: str, problems: Problems) -> list[Indexed]:
+    entries = tables_of(file, key, problems, optional=True)
+    reader = _Reader(file, Problems()) if entries else None
+    found = [reader.reporting(problems).phrase(entry, key) for entry in entries] if reader else []
+    return [_indexed(phrase, [keys_of(template) for template in phrase.near[:1]]) for phrase in found]
+
+
+def _indexed(phrase: Phrase, keys: list[frozenset[str] | None]) -> Indexed:
+    return None if None in keys or not keys else frozenset(key for own in keys for key in own or ()), dumps(phrase)
+
+
+def _used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Settings:
+    """Return that topics are used; one with a value takes that of the first slot, unless `sets` has it."""
+    given = dict(sets or ())
+    return tuple((topic, True if TOPICS[topic].kind == "boolean" else Formula((("$1",),))) for topic in topics if topic not in given)
+
+
+@cache
+def _common_terms() -> Mapping[str, Template]:
+    tree, _ = read_marked((BASE / "vocabulary" / "terms.yaml").read_bytes(), "terms.yaml")
+    return _Reader(tree, Problems(), {}).terms if isinstance(tree, Table) else {}
+
+
+class _Reader:
+    """Reads the entries of one file, with its terms and its context."""
+
+    def __init__(self, file: Table, problems: Problems, common: Mapping[str, Template] | None = None) -> None:
+        self.problems = problems
+        self.terms = dict(_common_terms() if common is None else common)
+        self.context = parse_scope(file, "context", problems)
+        for name, node in (mapping_of(file, "terms", problems) or Table([], file.place)).pairs:
+            self.terms[name.text] = next(self._templates(node), ())
+
+    def reporting(self, problems: Problems) -> _Reader:
+        self.problems = problems
+        return self
+
+    def phrase(self, entry: Table, kind: str) -> Phrase:
+        problems = self.problems
+        known_keys(entry, _KEYS[kind], problems)
+        when, sets = parse_scope(entry, "when", problems), self._settings(entry, "sets")
+        used = _used(parse_topics(entry.get("uses"), problems), sets)
+        if kind == "implied" and (sets or used):
+            text_of(entry, "because", problems)
+        reads_as = optional_text(entry, "reads_as") or ""
+        return Phrase(
+            place=str(entry.place),
+            say=tuple(self._templates(entry.get("phrases" if kind == "topics" else "say"))),
+            when=when if self.context == ALWAYS else All((self.context, when)),
+            near=tuple(self._templates(entry.get("near"))),
+            unless=tuple(self._templates(entry.get("unless"))),
+            also=tuple(self._templates(entry.get("also"))),
+            sets=(*used, *(sets or ())) if used else sets,
+            implies=self._settings(entry, "implies") or (),
+            denied=self._settings(entry, "denied"),
+            differ=tuple(
+                (field, tuple(self._value(field, item) for item in _items(node))) for field, node in self._fields(entry, "differ")
+            ),
+            cue=one_of(optional_text(entry, "cue") or "", CUES, entry, "cue", problems),
+            reads_as=self._formula(reads_as, entry) if "$" in reads_as else reads_as,
+            release_of=self._family(entry),
+            unknown=flag_of(entry, "unknown", problems),
+            weak=flag_of(entry, "weak", problems),
+            clustered=None if entry.get("clustered") is None else flag_of(entry, "clustered", problems),
+            because=optional_text(entry, "because") or "",
+            provided=optional_text(entry, "provided") or "",
+            tries=tuple((field, self._tried(field, item)) for field, node in self._fields(entry, "tries") for item in _items(node)),
+            alone=None if entry.get("alone") is None else tuple(texts_of(entry, "alone", problems)),
+            pair=tuple(self._field(item) for item in _items(entry.get("pair")) if not (isinstance(item, Scalar) and item.text == "any")),
+            keeps=one_of(text_of(entry, "keeps", problems), KEEPS, entry, "keeps", problems) if kind == "pairs" else "",
+            other={field: self._field(node) for field, node in self._fields(entry, "other")},
+            matches=tuple(texts_of(entry, "matches", problems)),
+            does_not_match=tuple(texts_of(entry, "not", problems)),
+        )
+
+    def _templates(self, node: Node | None) -> Iterator[Template]:
+        for item in _items(node):
+            try:
+                if not isinstance(item, Scalar):
+                    raise TemplateError("it is no text: put it in quotes")
+                template = parse_template(item.text, self.terms)
+                for slot in slots_of(template):
+                    _check_slot(slot)
+            except TemplateError as error:
+                self.problems.say(f"this is no template: {error}", item.place, "see `Templates` in docs/phrases.md")
+            else:
+                yield template
+
+    def _field(self, node: Node) -> str:
+        name = node.text if isinstance(node, Scalar) else ""
+        if name not in FIELDS:
+            self.problems.say(f"unknown field `{name}`", node.place, near(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
+        return name
+
+    def _fields(self, entry: Table, key: str) -> Iterator[tuple[str, Node]]:
+        for name, node in (mapping_of(entry, key, self.problems) or Table([], entry.place)).pairs:
+            if (name.text in COUNTS and key in ("sets", "implies")) or self._field(name) in FIELDS:
+                yield name.text, node
+
+    def _settings(self, entry: Table, key: str) -> Settings | None:
+        return None if entry.get(key) is None else tuple((field, self._value(field, node)) for field, node in self._fields(entry, key))
+
+    def _value(self, field: str, node: Node) -> Setting:
+        text = node.text if isinstance(node, Scalar) else ""
+        if "$" in text or field in COUNTS:
+            return self._formula(text, node)
+        try:
+            return FIELDS[field].parse(text)
+        except ValueError as error:
+            self.problems.say(str(error), node.place, near(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}"))
+            return text
+
+    def _formula(self, text: str, node: Node) -> Formula:
+        terms = [[factor.strip() for factor in term.split("*")] for term in text.split("+")]
+        if not all(_FACTOR.fullmatch(factor) for term in terms for factor in term):
+            self.problems.say(f"`{text}` is no formula", node.place, "write slots and whole numbers with `+` and `*`: `$1 * $2 + 1`")
+            return Formula(())
+        return Formula(tuple(tuple(int(factor) if factor.isdecimal() else factor for factor in term) for term in terms))
+
+    def _family(self, entry: Table) -> tuple[str, str] | None:
+        family = optional_text(entry, "release_of")
+        field = next((field for field in _RELEASES if family in FIELDS[field].family_names), None)
+        if family and field is None:
+            known = [name for field in _RELEASES for name in FIELDS[field].family_names]
+            self.problems.say(f"unknown family `{family}`", place_of(entry, "release_of"), f"families: {', '.join(known)}")
+        return (field, family) if field and family else None
+
+    def _tried(self, field: str, node: Node) -> tuple[str, ...]:
+        return FIELDS[field].family(node.text if isinstance(node, Scalar) else "") or (str(self._value(field, node)),)
+
+
+def _check_slot(slot: str) -> None:
+    field, _, value = slot.partition("=")
+    if slot not in AMOUNTS and field not in FIELDS:
+        raise TemplateError(f"`{{{slot}}}` is no slot; slots are {', '.join(AMOUNTS)}, or a field")
+    if value and value not in (*FIELDS[field].values, *FIELDS[field].family_names):
+        raise TemplateError(f"`{value}` is no value or family of `{field}`")
+
+
+def _items(node: Node | None) -> list[Node]:
+    return [] if node is None else node.items if isinstance(node, Items) else [node]

@@ -1,0 +1,82 @@
+"""What the phrases of a vocabulary say. They turn words into facts, and never decide anything."""
+
+from __future__ import annotations
+
+from _pickle import loads  # the same function as in `pickle`, which is slower to import
+from collections.abc import Collection, Mapping
+
+from supportable.facts.conditions import Condition
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.scopes import ALWAYS
+from supportable.facts.tuples import NamedTuple
+from supportable.facts.vocabulary import table
+from supportable.language.templates import Template
+
+NODES, NODES_ADDED, NODES_IN_THE_END = "nodes", "nodes.added", "nodes.in_the_end"
+COUNTS = (NODES, NODES_ADDED, NODES_IN_THE_END)
+"""What a phrase may set besides fields: how many nodes there are, how many are added, and how many there will be."""
+
+AMOUNTS = ("number", "ordinal", "year", "version", "gb", "ms", "days")
+"""The slots that are no fields."""
+
+CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, TOWARDS, OR_LATER, OR_EARLIER = (
+    "cluster",
+    "denies-next",
+    "denies-previous",
+    "towards",
+    "or-later",
+    "or-earlier",
+)
+WHICH, END_OF_SUPPORT, MOST_NODES, SKIPS_CLAUSE = "which", "end-of-support", "most-nodes", "skips-clause"
+CUES = (CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, TOWARDS, OR_LATER, OR_EARLIER, WHICH, END_OF_SUPPORT, MOST_NODES, SKIPS_CLAUSE)
+
+KEEPS = ("target", "newer", "older", "first", "last", "asked", "both")
+
+
+class Formula(NamedTuple):
+    """A value that is worked out from slots: a sum of products, whose factors are whole numbers or names such as `$1` and `$nodes`."""
+
+    terms: tuple[tuple[int | str, ...], ...]
+
+
+Setting = Value | _Absent | Formula
+Settings = tuple[tuple[str, Setting], ...]
+
+
+class Phrase(NamedTuple):
+    """One entry of `phrases`, `implied` or `pairs`, or the words of a topic; `docs/phrases.md` has the meaning of each key."""
+
+    place: str
+    say: tuple[Template, ...] = ()
+    when: Condition = ALWAYS
+    near: tuple[Template, ...] = ()
+    unless: tuple[Template, ...] = ()
+    also: tuple[Template, ...] = ()
+    sets: Settings | None = None
+    implies: Settings = ()
+    denied: Settings | None = None
+    differ: tuple[tuple[str, tuple[Setting, ...]], ...] = ()
+    cue: str = ""
+    reads_as: str | Formula = ""
+    release_of: tuple[str, str] | None = None
+    unknown: bool = False
+    weak: bool = False
+    clustered: bool | None = None
+    because: str = ""
+    provided: str = ""
+    tries: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    alone: tuple[str, ...] | None = None
+    pair: tuple[str, ...] = ()
+    keeps: str = ""
+    other: Mapping[str, str] = {}
+    matches: tuple[str, ...] = ()
+    does_not_match: tuple[str, ...] = ()
+
+
+Indexed = tuple[frozenset[str] | None, bytes]
+"""A phrase as it is kept: stems of which a text must have one (`None`: any text), and the phrase, pickled."""
+
+
+def phrases_for(key: str, stems: Collection[str] | None = None) -> list[Phrase]:
+    """Return the entries of a table that may match a text with these stems; without stems, all."""
+    return [loads(data) for keys, data in table(key) if keys is None or stems is None or not keys.isdisjoint(stems)]
