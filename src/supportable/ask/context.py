@@ -24,6 +24,9 @@ class _Named(dict[str, Value | _Absent]):
     def __missing__(self, field: str) -> _Absent:
         return ABSENT
 
+    def get(self, field: str, default: object = None, /) -> Value | _Absent:  # type: ignore[override]
+        return self[field]
+
 
 class Context:
     """The facts that were named, with what follows from them. Where a field has several values, a phrase may be for any of them."""

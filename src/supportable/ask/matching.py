@@ -136,6 +136,10 @@ class Text:
             return (token.text, place + 1) if token.text.replace(".", "").isdecimal() else None
         if token.number is None or (slot == "year" and not (len(token.text) == 4 and 1995 < token.number < 2040)):
             return None
+        name = self.name_at.get(place)
+        # The number in `x64` counts nothing; one after a product may be its version, or not.
+        if slot != "year" and name and name.first < place and not any(field.endswith("version") for field in name.meanings[0]):
+            return None
         if slot not in _UNITS:
             return token.number, place + 1
         unit = _UNITS[slot].get(self.tokens[place + 1].stem) if place + 1 < len(self.tokens) else None

@@ -14,13 +14,13 @@ from supportable.facts.deployment import Deployment, Item, deployment_of, values
 from supportable.facts.fact import Known, Source
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN_BUT_HARMLESS, Compiled
-from supportable.policy.required_questions import Involvement, required_questions
+from supportable.policy.required_questions import Needed, required_questions
 
 _OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
 _ASKED = Source("(asked)")
 
 
-def product_on_system() -> Involvement:
+def product_on_system() -> Needed:
     """Return the question whether a release of a product runs on a system."""
     return next(needed for needed in required_questions() if needed.id == "product-on-system")
 

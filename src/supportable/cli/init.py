@@ -48,7 +48,7 @@ def run(options: argparse.Namespace) -> int:
     else:
         system = parse(words).systems[0]
         reading = Reading(system.deployment._replace(name="my cluster"), (), ())
-        examples = {SYSTEM: releases[-1] for releases in system.candidates.get(SYSTEM, ())[:1]}
+        examples = {SYSTEM: system.candidates[SYSTEM][0][-1]} if SYSTEM in system.candidates else {}
     known = reading.deployment
     # Who names nothing has named no cluster, either.
     if not known.listing("nodes").items and set(known.values.items()) <= {("cluster.service", ABSENT)}:
