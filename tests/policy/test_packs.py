@@ -6,6 +6,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.authoring.packs import policy_coverage, run_examples
+from supportable.authoring.topic_flaws import missing_examples
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Absent, Source
 from supportable.facts.fields import FIELDS
@@ -23,9 +24,14 @@ def test_every_example_comes_out_as_it_says_and_every_mutant_is_noticed(pack):
     run = run_examples(pack, mutate=True)
     print(f"{pack.id}: {run.caught} of {run.caught + len(run.survivors)} mutants noticed")
 
-    assert (run.caught > 0) == any(one.kind == "requirement" for one in pack.clauses)
+    assert run.caught > 0 if any(one.kind == "requirement" for one in pack.clauses) else run.caught == 0 or pack.topic_rules
     assert run.problems == []
     assert run.survivors == ()
+
+
+def test_every_topic_rule_has_its_examples():
+    """For a user's pack that is only a note. With them, a rule that can never apply fails the test above."""
+    assert [flaw.message for pack in PACKS for flaw in missing_examples(pack)] == []
 
 
 @pytest.mark.parametrize(("pack", "clause"), CLAUSES, ids=[clause.id for _, clause in CLAUSES])
