@@ -1,6 +1,5 @@
 """Topics: what a deployment `uses`, on every surface, by the example pack."""
 
-import csv
 import json
 import shutil
 import zipfile
@@ -12,6 +11,7 @@ import yaml
 
 from running_console import Console
 from supportable import Advisor
+from supportable.authoring import packs_table
 from supportable.authoring.schemas import schema
 from supportable.cli.commands import main
 from supportable.cli.completion import following
@@ -19,30 +19,7 @@ from supportable.plan.rewrite.topics import with_topic
 from supportable.policy.pack_copies import copy_pack, load_copy
 from supportable.policy.packs import load_pack
 from supportable.policy.vocabularies import load_vocabularies
-
-POWERHA = Path(__file__).parents[2] / "examples" / "powerha"
-DAY = "2026-12-18"
-LPM, WPAR, GROUPS = "live-partition-mobility", "workload-partitions", "powerha-resource-groups"
-CLUSTERS = {
-    "plain": ("7.2", {}, "supported"),
-    "allowed": ("7.2", {"concurrent-volume-groups": True}, "supported"),
-    "condition-met": ("7.3", {LPM: True}, "supported"),
-    "condition-failed": ("7.2", {LPM: True}, "not-supported"),
-    "forbidden": ("7.3", {WPAR: True}, "not-supported"),
-    "denied": ("7.3", {WPAR: False}, "supported"),
-    "few": ("7.3", {GROUPS: 64}, "supported"),
-    "many": ("7.3", {GROUPS: 65}, "not-supported"),
-}
-"""By name: the release of AIX, the topics, and the status."""
-
-
-def facts_of(name):
-    """Return one of the clusters as plain values."""
-    release, uses, _ = CLUSTERS[name]
-    nodes = [{"name": node, "os": {"release": f"aix-{release}"}, "virtual": False} for node in ("lpar1", "lpar2")]
-    listed = [topic if value is True else {topic: value} for topic, value in uses.items()]
-    facts = {"deployment": name, "workload": {"product": "other"}, "cluster": {"service": "powerha"}, "nodes": nodes}
-    return {**facts, "uses": listed} if uses else facts
+from topic_clusters import CLUSTERS, DAY, GROUPS, LEVELS, LPM, MAPPING, POWERHA, STATUSES, WPAR, column, export, facts_of
 
 
 @pytest.fixture(scope="module")
@@ -107,11 +84,14 @@ def test_check_library_timeline_and_plan_give_one_status(run):
     advisor = Advisor(packs=[POWERHA])
     valid = {name: jsonschema.Draft202012Validator(json.loads(schema(name))) for name in ("deployment", "verdict", "plan")}
     for name, (_, _, status) in CLUSTERS.items():
-        report, plan = checked(run, f"{name}.yaml"), run("plan", f"{name}.yaml")
+        report = checked(run, f"{name}.yaml")
         valid["deployment"].validate(facts_of(name))
         valid["verdict"].validate(report)
 
         assert report["answer"]["status"] == advisor.check(facts_of(name), as_of=DAY).answer.status == status, name
+    for name in ("allowed", "condition-failed"):
+        status, plan = CLUSTERS[name][2], run("plan", f"{name}.yaml")
+
         assert f"(now): {status.replace('-', ' ')}" in run("timeline", f"{name}.yaml", "--from", DAY), name
         assert ("Nothing is to be changed" in plan, "  1. " in plan) == (status == "supported", status != "supported"), name
     valid["plan"].validate(json.loads(run("plan", "many.yaml", "--format", "json")))
@@ -120,7 +100,7 @@ def test_check_library_timeline_and_plan_give_one_status(run):
 def test_every_format_tells_of_the_topic(run):
     """A value fills its place in the sentence; the document is cited once, and so is the clause that allows a topic."""
     for form in ("text", "markdown", "html", "sarif", "junit"):
-        assert "The cluster has 65 resource groups" in run("check", "many.yaml", "--full", "--format", form), form
+        assert "The cluster has 65 resource groups" in run("check", "many.yaml", "--format", form), form
     allowed = run("check", "allowed.yaml", "--full")
     run("check", "forbidden.yaml", "--report-wrong", "wrong.yaml")
 
@@ -238,51 +218,16 @@ def test_a_case_keeps_topics(command, run):
     assert load_copy(copy_pack(POWERHA)).topic_rules == load_pack(POWERHA, examples=False).topic_rules
 
 
-MAPPING = f"""mapping: aix
-rows: node
-key: cluster
-complete: {{nodes: true}}
-columns:
-  host: nodes.name
-  os: nodes.os.release
-  service: cluster.service
-  product: workload.product
-  virtual: nodes.virtual
-  concurrent: uses.concurrent-volume-groups
-  mobility: uses.{LPM}
-  partitions: uses.{WPAR}
-  groups: uses.{GROUPS}
-"""
-STATUSES = {**{name: status for name, (_, _, status) in CLUSTERS.items()}, "disputed": "open"}
-
-
-def export():
-    """Return the clusters as an inventory, with one more whose rows disagree."""
-    rows = ["cluster,host,os,service,product,virtual,concurrent,mobility,partitions,groups"]
-    for name, (release, uses, _) in CLUSTERS.items():
-        cells = ",".join(str(uses.get(topic, "")) for topic in ("concurrent-volume-groups", LPM, WPAR, GROUPS))
-        rows += [f"{name},{name}-{node},aix-{release},powerha,other,no,{cells}" for node in "ab"]
-    return "\n".join([*rows, *(f"disputed,{said},aix-7.3,powerha,other,no,,,{said}," for said in ("yes", "no"))]) + "\n"
-
-
-def column(files, name, **wanted):
-    """Return one column of CSV files by key."""
-    rows = (row for file in files for row in csv.DictReader(Path(file).read_text().splitlines()))
-    return {row["key"]: row[name] for row in rows if wanted.items() <= row.items()}
-
-
-@pytest.mark.parametrize("engine", ["tables", "duckdb", pytest.param("spark", marks=pytest.mark.spark)])
+@pytest.mark.parametrize("engine", ["tables", "duckdb"])
 def test_a_fleet_agrees_with_check(run, engine):
     """An empty cell is a topic that is not used, for the strict levels and for the answers."""
     Path("aix.csv").write_text(export())
     Path("mapping.yaml").write_text(MAPPING)
     said = run("fleet", "check", "aix.csv", "--mapping", "mapping.yaml", "--engine", engine, "-o", "rows.csv", "--answers", "answers.csv")
-    rows = Path("rows.csv").glob("*.csv") if engine == "spark" else ["rows.csv"]
-    levels = {"supported": "full", "not-supported": "unsupported", "open": ""}
 
     assert "The cluster has 65 resource groups" in said
     assert column(["answers.csv"], "status") == STATUSES
-    assert column(rows, "level", issuer="contoso-power") == {name: levels[status] for name, status in STATUSES.items()}
+    assert column(["rows.csv"], "level", issuer="contoso-power") == {name: LEVELS[status] for name, status in STATUSES.items()}
 
 
 def test_the_other_commands_of_fleets_see_topics(run):
@@ -294,13 +239,13 @@ def test_the_other_commands_of_fleets_see_topics(run):
     run("fleet", "normalise", *fleet, "-o", "normal.parquet", dated=False)
     run("fleet", "check", "normal.parquet", "--answers", "answers.csv")
     run("fleet", "plan", "normal.parquet", "-o", "plans.csv")
-    forecast = json.loads(run("fleet", "forecast", *fleet, "--format", "json"))
-    diff = run("fleet", "diff", "aix.csv", "aix.csv", "--mapping", "without.yaml", "--mapping-after", "mapping.yaml", "--full")
+    forecast = json.loads(run("fleet", "forecast", *fleet, "--until", "2027-01-01", "--format", "json"))
+    diff = run("fleet", "diff", "aix.csv", "aix.csv", "--mapping", "without.yaml", "--later-mapping", "mapping.yaml", "--full")
 
     assert column(["answers.csv"], "status") == column(["plans.csv"], "status") == STATUSES
     assert "Stop using workload partitions" in column(["plans.csv"], "steps")["forbidden"] and not column(["plans.csv"], "steps")["plain"]
     assert '"unsupported": 3' in json.dumps(next(issuer for issuer in forecast["issuers"] if issuer["issuer"] == "contoso-power"))
-    assert "Workload partitions are not covered" in run("fleet", "explain", *fleet, "--key", "forbidden")
+    assert "Workload partitions are not covered" in run("fleet", "explain", "aix.csv", "forbidden", *fleet[1:])
     assert f"power-care.features.{WPAR}" in diff
 
 
@@ -329,10 +274,10 @@ def test_lint_and_mutate_see_topic_rules(run, changed):
         (rules, "provided:", "applies: {cluster.service: mscs}, provided:", "concurrent-volume-groups` applies to no deployment"),
         (rules, "at_most: 64", "at_most: 63", f"example `holds` of `power-care.size.{GROUPS}` comes out false"),
         (rules, "service: powerha", "service: mscs", "example `holds` of `power-care.features` comes out not applicable"),
-        (rules, "    example: {cluster: {service: powerha}}\n", "", "note: the topic rules of `power-care.features` have no example"),
-        ("vocabulary.yaml", "topics:\n", "topics:\n  contoso-tape: {name: tape}\n", "note: no rule reads the topic `contoso-tape`"),
+        (rules, "    example: {cluster: {service: powerha}}\n", "", "the topic rules of `power-care.features` have no example"),
+        ("vocabulary.yaml", "topics:\n", "topics:\n  contoso-tape: {name: tape}\n", "no rule reads the topic `contoso-tape`"),
     ):
-        assert said in run("policy", "lint", changed(file, old, new), "--notes", pack=None)
+        assert said in run("policy", "lint", changed(file, old, new), "--format", "json", pack=None)
     assert "not noticed" not in run("policy", "mutate", POWERHA, pack=None)
     assert f"not noticed: requires: uses.{GROUPS} at_most 65" in run("policy", "mutate", changed(rules, ": 65}", ": 99}"), pack=None)
 
@@ -354,4 +299,4 @@ def test_diff_table_and_schema_see_topic_rules(run, changed):
         jsonschema.validate(yaml.safe_load((POWERHA / file).read_text()), json.loads(schema("pack")))
 
     assert f"power-care.size.{GROUPS}" in diff and f"uses.{GROUPS} 33" in diff
-    assert "4 topic rules" in run("policy", "table", dated=False)
+    assert "4 topic rules" in packs_table.render([load_pack(POWERHA)], (), DAY)

@@ -16,6 +16,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from supportable.errors import EngineError, Place, UsageError
+from supportable.facts import vocabulary
 from supportable.fleet.engines import not_installed
 from supportable.fleet.engines.arrow import columns_of, schema_of
 from supportable.fleet.engines.counts import ALIKE, COUNTS, counts_of, take_counts
@@ -136,11 +137,13 @@ def _mapped(
         for name, value in _SETTINGS.items():
             session.conf.set(name, value)
         sent = pickle.dumps([(one.issuer, one.groups, one.made) for one in judges])
-        ours = version("supportable")
+        ours, vocabularies = version("supportable"), list(vocabulary.ADDED)
 
         def run(batches: Iterable[Any]) -> Iterator[Any]:
             if version("supportable") != ours:
                 raise EngineError(f"an executor has supportable {version('supportable')}, and this machine {ours}")
+            # An executor knows only the fields and topics that ship.
+            vocabulary.add(vocabularies)
             yield from work(_judges(sent), (with_derived(_checked(batch.rename_columns(names))) for batch in batches))
 
         return _numbered(frame, names).mapInArrow(run, from_arrow_schema(schema))
