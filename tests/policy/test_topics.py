@@ -296,7 +296,7 @@ def test_diff_table_and_schema_see_topic_rules(run, changed):
     """A changed limit is shown with a deployment whose level it changes."""
     diff = run("policy", "diff", POWERHA, changed("topics/power-care.yaml", "at_most: 64", "at_most: 32"), pack=None)
     for file in ("vocabulary.yaml", "topics/power-care.yaml"):
-        jsonschema.validate(yaml.safe_load((POWERHA / file).read_text()), json.loads(schema("pack")))
+        jsonschema.Draft202012Validator(json.loads(schema("pack"))).validate(yaml.safe_load((POWERHA / file).read_text()))
 
     assert f"power-care.size.{GROUPS}" in diff and f"uses.{GROUPS} 33" in diff
     assert "4 topic rules" in packs_table.render([load_pack(POWERHA)], (), DAY)

@@ -105,13 +105,14 @@ def _init(options: argparse.Namespace) -> int:
 def _normalise_arguments(parser: argparse.ArgumentParser) -> None:
     _inventory_argument(parser)
     _mapping_argument(parser)
+    vocabulary_argument(parser)
     parser.add_argument("-o", "--output", metavar="FILE", required=True, help="the Parquet file to write")
 
 
 def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
         raise UsageError(f"`{options.output}` does not end in .parquet", None, "the normal form is written as one Parquet file")
-    report = judging.normalise(judging.Asked(options.inventory, Path(options.mapping)), Path(options.output))
+    report = judging.normalise(judging.Asked(options.inventory, Path(options.mapping), packs=packs_of(options)), Path(options.output))
     print_report(f"{options.output}: {report.deployments} deployments of {report.rows} rows; {report.rows_set_aside} rows were set aside\n")
     return MET if report.deployments else NOTHING
 

@@ -428,6 +428,12 @@ def deciding_sentence(verdict: Verdict) -> str:
     return f"{settles}, unless {issuer} itself leaves it open ({named}): then ask {issuer}" if clauses else settles
 
 
+def subject_of(finding: Finding) -> str:
+    """Return the rule of a finding; of a failed one about a topic what is wrong, since the clause that it is part of says more."""
+    failed_topic = finding.clause.part_of and finding.outcome == "false"
+    return matter_of(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
+
+
 def fact_lines(reads: Iterable[Read]) -> tuple[FactLine, ...]:
     """Return facts with the same field and value as one line, in the order in which they were first read."""
     found: dict[tuple[str, str], list[FactSource]] = {}

@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 from supportable.evidence.waiver import Waiver
 from supportable.evidence.words import collect, shown
 from supportable.pages.words import printable
-from supportable.report.content import advice_state
+from supportable.report.content import advice_state, subject_of
 from supportable.report.sarif import JUDGED
 from supportable.verdict.judge import Finding, Judgement, Verdict
 from supportable.verdict.words import answer_for_programs, cited, named, not_judged, rows_beside, waiver_needed
@@ -105,7 +105,7 @@ def _result(finding: Finding, waiver: Waiver | None) -> Result:
         )
     tier = finding.pack.tier(clause.caps or "")
     if finding.outcome == "false":
-        return Result("failure", tier.level.word, f"failed, leaves {tier.level.word} ({tier.label}): {clause.says}")
+        return Result("failure", tier.level.word, f"failed, leaves {tier.level.word} ({tier.label}): {subject_of(finding)}")
     if finding.harmless:
         return Result("skipped", "unknown", "not known whether it applies, but it cannot fail")
     if finding.outcome == "unknown":

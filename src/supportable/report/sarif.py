@@ -20,7 +20,7 @@ from supportable.facts.fact import Source
 from supportable.pages.words import printable
 from supportable.policy.clauses import Clause, Level, Pack
 from supportable.policy.evaluate import Read
-from supportable.report.content import advice_state
+from supportable.report.content import advice_state, subject_of
 from supportable.verdict.judge import Finding, Judgement, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import answer_for_programs, cited, named, not_judged, rows_beside
@@ -162,7 +162,7 @@ def _told(finding: Finding) -> str:
     state = {"true": "met", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}[finding.outcome]
     if clause.kind == "recommendation" and finding.outcome in ("false", "unknown"):
         state = advice_state(finding)
-    sentences = [f"{state[0].upper()}{state[1:]}: {clause.says}"]
+    sentences = [f"{state[0].upper()}{state[1:]}: {subject_of(finding)}"]
     if clause.caps is not None and finding.outcome in ("false", "unknown") and not finding.harmless:
         tier = finding.pack.tier(clause.caps)
         sentences.append(f"{'It leaves' if finding.outcome == 'false' else 'If it fails, it leaves'} {tier.level.word} ({tier.label}).")
