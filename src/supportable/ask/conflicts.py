@@ -70,7 +70,7 @@ class Resolver:
             yield system._replace(found=found, doubtful=(*system.doubtful, (named.first if named else first, last)))
             return
         for value in meant:
-            found = tuple(named._replace(fields={field: value}) if statement is named else statement for statement in system.found)
+            found = tuple(named._replace(last=last, fields={field: value}) if statement is named else statement for statement in system.found)
             yield system._replace(found=found, label=(name_of(field, value),))
 
     def _resolved(self, system: Resolved) -> Iterator[Resolved]:
