@@ -267,3 +267,16 @@ def test_any_life_cycle_gives_a_pack_that_loads_and_whose_examples_come_out(life
     ends = {row.until for row in life.rows if row.until is not None}
     fails = [example for clause in pack.clauses for example in clause.examples if example.kind == "fails"]
     assert {(date.fromisoformat(one) + timedelta(1)).isoformat() for one in ends} <= {example.as_of for example in fails}
+
+
+def test_importing_again_keeps_the_vocabulary_and_the_topics(command, sources, tmp_path):
+    """They are written by hand."""
+    pack = tmp_path / "pack"
+    assert command("policy", "import-dates", tmp_path / "file.md", "-o", pack).returncode == 0
+    kept = [pack / "vocabulary.yaml", pack / "vocabulary" / "values.yaml", pack / "topics" / "own.yaml"]
+    for path in kept:
+        path.parent.mkdir(exist_ok=True)
+        path.write_text("# mine\n")
+
+    assert command("policy", "import-dates", tmp_path / "file.md", "-o", pack).returncode == 0
+    assert [path.read_text() for path in kept] == ["# mine\n"] * 3

@@ -116,3 +116,17 @@ def test_what_holds_no_pack_is_refused(told, command, tmp_path):
     assert told("policy", "update", tmp_path / "notes.txt")[0] == 2
     assert told("policy", "update")[0] == told("policy", "update", tmp_path, "--undo")[0] == 2
     assert "no folder for updates" in command("policy", "update", tmp_path).stderr
+
+
+def test_an_update_brings_a_release_that_another_of_its_packs_uses(told, tmp_path):
+    """Whichever of the two is read first, and the vocabulary is kept with its pack."""
+    owner, user = (shutil.copytree(SHIPPED / name, tmp_path / "new" / name) for name in ("xcp-ng-lifecycle", "patroni"))
+    for pack in (owner, user):
+        head = pack / "pack.yaml"
+        head.write_text(head.read_text().replace(revision_of(pack), NEWER, 1))
+    (owner / "vocabulary" / "new.yaml").write_text("values: {nodes.os.release: [{family: acme, name: 'Acme {release}', releases: ['1']}]}")
+    (user / "vocabulary" / "new.yaml").write_text("fields: {cluster.acme: {kind: name, meaning: x, like: nodes.os.release, from: acme-1}}")
+
+    assert told("policy", "update", tmp_path / "new")[0] == 0
+    assert (tmp_path / "updates" / owner.name / "vocabulary" / "new.yaml").is_file()
+    assert "Acme 1" in told("ask", "Patroni on Acme 1")[1]

@@ -244,7 +244,7 @@ def _vocabulary() -> Schema:
     value = {"anyOf": [_WORD, _object({"id": _WORD, **implying, "built_on": _WORD}, ("id",))]}
     releases = _one_or_more({"anyOf": [_WORD, _object({"release": _WORD, "id": _WORD, **named})]})
     numbers = {"minor_field": _WORD, "version_field": _WORD}
-    series = _object({"family": _WORD, "prefix": _SCALAR, "releases": releases, **implying, **numbers}, ("family", "releases"))
+    series = _object({"family": _WORD, "prefix": _SCALAR, "releases": releases, **named, **numbers}, ("family", "releases"))
     way = _object({"how": _WORD, "platform": _WORD, "when": {"type": "object"}, "read_by": _WORD}, ("how",))
     about = {"meaning": _WORD, "question": _WORD, "collect": _one_or_more({"anyOf": [_WORD, way]})}
     field: Schema = {"kind": {"enum": list(FIELD_KINDS)}, **about, "label": _WORD, "keys": _TEXTS, "values": _one_or_more(value)}

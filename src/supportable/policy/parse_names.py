@@ -94,7 +94,7 @@ def _value(field: str, entry: Table, problems: Problems) -> Values:
 
 def _family(field: str, entry: Table, problems: Problems) -> Values:
     """Return a series of releases, from the oldest on."""
-    known_keys(entry, ("family", "prefix", *_NAMING, "implies", *_NUMBER_KEYS, "releases"), problems)
+    known_keys(entry, ("family", "prefix", *_NAMING, *_NUMBER_KEYS, "releases"), problems)
     family = identifier(text_of(entry, "family", problems), entry, "family", problems)
     prefix = f"{family}-" if entry.get("prefix") is None else optional_text(entry, "prefix") or ""
     releases = entries_of(entry, "releases", "release", problems)
@@ -128,7 +128,7 @@ def _series(field: str, family: str, prefix: str, entry: Table, problems: Proble
         short=named.short.replace(RELEASE, SERIES),
         full=named.full.replace(RELEASE, SERIES),
         aliases=tuple(alias.replace(RELEASE, SERIES) for alias in named.aliases),
-        implies=(*implies, *named.implies),
+        implies=tuple(implies),
     )
 
 
