@@ -56,10 +56,10 @@ ALWAYS_NAMED = ("workload.product", "nodes.virtual", "nodes.hypervisor")
 """What decides who is involved: where it was supposed, the answer says so."""
 
 
-def answer_of(judgement: Judgement) -> Answer:
-    """Return the answer for a judgement."""
+def answer_of(judgement: Judgement, memory: Memory | None = None) -> Answer:
+    """Return the answer for a judgement. A `memory` saves work where similar deployments are answered by the same packs."""
     whole, alike = with_unnamed(judgement.deployment)
-    ground = ground_of(judgement._replace(deployment=whole))
+    ground = ground_of(judgement._replace(deployment=whole))._replace(memory=memory)
     answer = _answer(ground, whole, brief=False)._replace(**_typed(whole))
     if alike is not None and answer.status != NOT_SUPPORTED:
         answer = answer._replace(assumed=(alike, *answer.assumed))

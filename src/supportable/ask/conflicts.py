@@ -43,7 +43,7 @@ class _Side(NamedTuple):
 
 
 class Resolver:
-    """Resolves the conflicts of one question. `pairs` are the entries that say what two values mean; `is_asked` tells tokens of questions."""
+    """Resolves the conflicts of one question by the entries of `pairs`; `is_asked` says whether a token is in an asking sentence."""
 
     def __init__(self, read: Statements, context: Context, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
         self.read, self.context, self.pairs, self.is_asked = read, context, pairs, is_asked
@@ -60,7 +60,7 @@ class Resolver:
             return
         cue, (first, last) = ranges[0]
         system = system._replace(doubtful=tuple(span for _, span in ranges[1:] if span[0] != first))
-        named = next((statement for statement in system.found if statement.last == first), None)
+        named = next((own for own in system.found if own.last == first), None)
         field = next((field for field in RELEASES if named and field in named.fields and len(named.fields) == 1), None)
         family = FIELDS[field].family(family_of(named.fields[field], field)) if named and field else ()
         place = family.index(str(named.fields[field])) if named and field else 0
@@ -70,7 +70,9 @@ class Resolver:
             yield system._replace(found=found, doubtful=(*system.doubtful, (named.first if named else first, last)))
             return
         for value in meant:
-            found = tuple(named._replace(last=last, fields={field: value}) if statement is named else statement for statement in system.found)
+            found = tuple(
+                named._replace(last=last, fields={field: value}) if statement is named else statement for statement in system.found
+            )
             yield system._replace(found=found, label=(name_of(field, value),))
 
     def _resolved(self, system: Resolved) -> Iterator[Resolved]:

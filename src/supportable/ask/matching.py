@@ -21,8 +21,10 @@ STEPS_MAX = 5_000
 """So many parts of a template are tried from one token, however many gaps it has."""
 
 _UNITS: Mapping[str, Mapping[str, float]] = {
-    "gb": {"mb": 1 / 1024, "gb": 1, "gib": 1, "gig": 1, "gigabyt": 1, "tb": 1024, "tib": 1024, "terabyt": 1024, "pb": 1024**2, "petabyt": 1024**2},
-    "ms": {"ms": 1, "millisecond": 1, "s": 1000, "sec": 1000, "second": 1000, "2th": 1000, "sekunden": 1000, "min": 60_000, "minut": 60_000},
+    "gb": {"mb": 1 / 1024, "gb": 1, "gib": 1, "gig": 1, "gigabyt": 1, "tb": 1024, "tib": 1024, "terabyt": 1024,
+           "pb": 1024**2, "petabyt": 1024**2},
+    "ms": {"ms": 1, "millisecond": 1, "s": 1000, "sec": 1000, "second": 1000, "2th": 1000, "sekunden": 1000,
+           "min": 60_000, "minut": 60_000},
     "days": {"hour": 1 / 24, "day": 1, "week": 7, "month": 30, "year": 365},
 }  # fmt: skip
 

@@ -11,6 +11,7 @@ from functools import cached_property
 from supportable.answer.coverage import can_answer, fields_required, is_life_cycle
 from supportable.answer.ground import ground_of
 from supportable.answer.headline import headline
+from supportable.answer.looks import Memory
 from supportable.answer.make import answer_of
 from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer
 from supportable.answer.unreleased import is_early
@@ -40,6 +41,7 @@ class Engine:
 
     def __init__(self, packs: Sequence[Compiled], question: Question) -> None:
         self.packs, self.question = packs, question
+        self._memory = Memory()
 
     def judged(self, deployment: Deployment) -> Judgement:
         """Return the strict verdicts."""
@@ -47,7 +49,7 @@ class Engine:
 
     def answer(self, deployment: Deployment) -> Answer:
         """Return the answer that `check` gives."""
-        return answer_of(self.judged(deployment))
+        return answer_of(self.judged(deployment), self._memory)
 
     def headed(self, answer: Answer) -> Answer:
         """Return a combined answer with a headline."""
@@ -76,10 +78,11 @@ class Engine:
         if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
             found = self._over_releases(deployment, RELEASE, releases, candidates)
             return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _is_alike(found, answer) else answer
-        waiting = {field for asked in answer.questions for field in asked.fields} if answer.status == OPEN else set()
-        field = next((field for field in candidates if field in waiting and not _is_known(field, deployment)), None)
+        waiting = {field for asked in answer.questions for field in asked.fields} if answer.status != SUPPORTED else set()
+        unknown = (field for field in candidates if field in waiting and not _is_known(field, deployment))
+        field = next(unknown, None) if answer.status == OPEN else None
         if field is None:
-            return self._at_any_size(deployment, answer) if answer.status != SUPPORTED else answer
+            return self._at_any_size(deployment, answer) if "nodes" in waiting else answer
         others = {other: groups for other, groups in candidates.items() if other != field}
         each = {
             _name(field, values): self._over_releases(deployment, field, values, others)

@@ -208,7 +208,7 @@ class Cutter:
         return {name: number for name, what in self.index.also.get(sense, ()) if what == SERIES * 2 and number[0].isdigit()}
 
     def _is_count(self, at: int, *, is_named: bool) -> bool:
-        """Whether a number counts something. In prose, `RHEL 8 nodes` and `2022 nodes` have a release, and `RHEL 8-node cluster` has none."""
+        """Whether a number counts. In prose, `RHEL 8 nodes` and `2022 nodes` have a release, and `RHEL 8-node cluster` has none."""
         number = self.atoms[at].text
         is_release = self.prose and (len(number) > 3 or "." in number or (is_named and self._text(at + 1, at + 3) != "nodecluster"))
         return self._counts(at + 1) and not is_release
