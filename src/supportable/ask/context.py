@@ -44,12 +44,19 @@ class Context:
 
     def allows(self, phrase: Phrase) -> bool:
         """Return whether a phrase counts in this question."""
-        return (
-            phrase.clustered in (None, self.clustered)
-            and any(fits(phrase.when, variant) for variant in self.variants)
-            and all(map(self.text.matches, phrase.near))
-            and not any(map(self.text.matches, phrase.unless))
-        )
+        return self._is_about(phrase) and self._has_its_neighbours(phrase)
+
+    def matches(self, phrase: Phrase) -> list[Match]:
+        """Return the places of a phrase, if it counts in this question."""
+        templates = phrase.say if self._is_about(phrase) else ()
+        found = [match for template in templates for match in self.text.matches(template) if match.taken]
+        return found if found and self._has_its_neighbours(phrase) else []
+
+    def _is_about(self, phrase: Phrase) -> bool:
+        return phrase.clustered in (None, self.clustered) and any(fits(phrase.when, variant) for variant in self.variants)
+
+    def _has_its_neighbours(self, phrase: Phrase) -> bool:
+        return all(map(self.text.matches, phrase.near)) and not any(map(self.text.matches, phrase.unless))
 
     def accounted_for(self, phrase: Phrase) -> set[int]:
         """Return the tokens that need no further understanding where a phrase counts."""

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.evidence.names.understanding import Understood
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
-from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Template, keys_of
+from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Template, first_words
 from supportable.language.tokens import COMMA, STOP, Token
 from supportable.language.words import word_list
 
@@ -52,7 +52,7 @@ class Text:
 
     def __init__(self, tokens: Sequence[Token], understood: Understood) -> None:
         self.tokens = tokens
-        self.stems = frozenset(token.stem for token in tokens)
+        self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
         said = [(part.start, part.end, (part.fields,), part.implied) for part in understood.said]
         said += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
         self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in said if (span := self.span(start, end))]
@@ -68,11 +68,25 @@ class Text:
     def matches(self, template: Template) -> list[Match]:
         """Return the match from each token on that takes most tokens, and of these the shortest."""
         if template not in self._found:
-            keys = keys_of(template)
-            starts = range(len(self.tokens)) if keys is None or not keys.isdisjoint(self.stems) else ()
+            starts = self._starts(template) if self._has_words_for(template) else ()
             best = (min(self._from(template, place), key=lambda match: (-len(match.taken), match.last), default=None) for place in starts)
             self._found[template] = [match for match in best if match is not None and match.last > match.first]
         return self._found[template]
+
+    def _has_words_for(self, template: Template) -> bool:
+        """Return whether the text has the words that a template needs, in any order. Most templates end here."""
+        for kind, content in template:
+            if kind in (WORD, EXACT):
+                if content not in (self.stems if kind == WORD else self._words):
+                    return False
+            elif kind in (CHOICE, BESIDE) and not any(map(self._has_words_for, content if kind == CHOICE else (content,))):
+                return False
+        return True
+
+    def _starts(self, template: Template) -> Sequence[int]:
+        """Return the tokens at which a template may begin."""
+        firsts = first_words(template)
+        return [place for place, token in enumerate(self.tokens) if firsts is None or token.stem in firsts or token.text in firsts]
 
     def _from(self, template: Template, place: int) -> Iterator[Match]:
         self._steps = 0

@@ -26,8 +26,8 @@ def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
     """
     context = Context(text, named_in(text), clustered=False)
     marked: dict[int, Phrase] = {}
-    for phrase in sorted((phrase for phrase in phrases if phrase.release_of and context.allows(phrase)), key=lambda phrase: phrase.weak):
-        for place in (match.taken[0] for template in phrase.say for match in text.matches(template) if match.taken):
+    for phrase in sorted((phrase for phrase in phrases if phrase.release_of), key=lambda phrase: phrase.weak):
+        for place in (match.taken[0] for match in context.matches(phrase)):
             if phrase.weak or (phrase.release_of and _has(phrase.release_of, text.tokens[place])):
                 marked.setdefault(place, phrase)
     for place, phrase in sorted(marked.items(), reverse=True):
@@ -86,11 +86,10 @@ def text_of(words: str) -> Text:
 def with_plain_words(words: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
     """Return the tokens in which each phrase with `reads_as` is that word, and the places of the words that were replaced."""
     context = Context(text, named_in(text), clustered=False)
-    usable = [phrase for phrase in phrases if phrase.reads_as]
-    found = [(phrase, match) for phrase in usable for template in phrase.say for match in text.matches(template) if match.taken]
+    found = [(phrase, match) for phrase in phrases if phrase.reads_as for match in context.matches(phrase)]
     tokens: dict[int, Token | None] = {}
     for phrase, match in sorted(found, key=lambda pair: -len(pair[1].taken)):
-        if tokens.keys().isdisjoint(match.taken) and context.allows(phrase):
+        if tokens.keys().isdisjoint(match.taken):
             tokens |= {**dict.fromkeys(match.taken), match.taken[0]: _plain_word(phrase, match, text)}
     if not tokens:
         return text, []

@@ -115,9 +115,6 @@ def _is_of_a_cluster(field: str, value: Value | _Absent) -> bool:
 
 def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, Match]], dict[str, list[Span]], Context]:
     """Return the phrases that count with their places, the cues, and the context in which they were chosen."""
-    found = [(phrase, match) for phrase in phrases for template in phrase.say for match in text.matches(template) if match.taken]
-    found = [(phrase, match) for phrase, match in found if _is_cue(phrase) or phrase.sets == () or _fits_the_names(match, text)]
-    found.sort(key=lambda pair: (-len(pair[1].taken), pair[0].weak, not pair[0].near, pair[0].when == ALWAYS))
     entries, named = phrases_for("implied", text.stems), list(named_in(text))
     chosen: list[tuple[Phrase, Match]] = []
     cues: dict[str, list[Span]] = {}
@@ -125,9 +122,10 @@ def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, 
         stated = [_stated(phrase, match) for phrase, match in chosen]
         facts = [*(statement.fields for statement in stated), *named, *(statement.implied for statement in stated)]
         context = implied_by(text, facts, {}, entries=entries, clustered=is_clustered(stated, cues)).context
-        allowed = {id(phrase): context.allows(phrase) for phrase in {id(phrase): phrase for phrase, _ in found}.values()}
+        found = [(phrase, match) for phrase in phrases for match in context.matches(phrase) if _may_take(phrase, match, text)]
+        found.sort(key=lambda pair: (-len(pair[1].taken), pair[0].weak, not pair[0].near, pair[0].when == ALWAYS))
         before, taken, chosen, cues = (chosen, cues), set[int](), [], {}
-        for phrase, match in (pair for pair in found if allowed[id(pair[0])]):
+        for phrase, match in found:
             if not taken.isdisjoint(match.taken) and not (phrase.cue == CLUSTER and _is_cue(phrase) and _is_stating(match, chosen)):
                 continue
             if phrase.cue:
@@ -151,8 +149,10 @@ def _is_stating(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
     return all(phrase.sets != () and ("cluster.service", ABSENT) not in (phrase.sets or ()) for phrase in takers)
 
 
-def _fits_the_names(match: Match, text: Text) -> bool:
-    """Return whether a match neither lies inside a longer name nor takes a part of a release."""
+def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
+    """Return whether a match neither lies inside a longer name nor takes a part of a release; what states nothing may."""
+    if _is_cue(phrase) or phrase.sets == ():
+        return True
     for name in {id(name): name for place in match.taken if (name := text.name_at.get(place))}.values():
         own = set(range(name.first, name.last))
         # A bare small number may count something.

@@ -90,6 +90,24 @@ def slots_of(template: Template) -> Iterator[str]:
             yield from (slot for inner in (content if kind == CHOICE else (content,)) for slot in slots_of(inner))
 
 
+def first_words(template: Template) -> set[str] | None:
+    """Return the words with one of which a match begins; `None` where it may begin with any."""
+    found: set[str] = set()
+    for kind, content in template:
+        if kind in (WORD, EXACT):
+            return {*found, content}
+        if kind in (GAP, SLOT):
+            return None
+        options = () if kind == NOT_BEFORE else content if kind == CHOICE else (content,)
+        for words in (first_words(option) for option in options if option):
+            if words is None:
+                return None
+            found |= words
+        if options and all(options):
+            return found
+    return None
+
+
 def keys_of(template: Template) -> frozenset[str] | None:
     """Return stems of which a text must have one to match, as rare ones as there are; `None` where it need have none."""
     found = [keys for part in template if (keys := _keys(part))]
