@@ -1,0 +1,114 @@
+# The databases of an availability group, and what its secondary replicas are used for.
+parts:
+  - of: availability-groups-prerequisites.databases
+    rules:
+      - uses: simple-recovery
+        caps: not-supported
+        failed: A database in simple or bulk-logged recovery cannot belong to an availability group.
+        fix: Switch it to the full recovery model.
+      - uses: full-recovery
+      - uses: auto-close
+        caps: not-supported
+        failed: A database with AUTO_CLOSE cannot belong to an availability group.
+        fix: Switch AUTO_CLOSE off.
+      - uses: read-only-database
+        caps: not-supported
+        failed: A read-only database cannot belong to an availability group.
+        fix: Make it writable.
+      - uses: database-without-backup
+        caps: not-supported
+        failed: A database needs a full backup before it joins an availability group.
+        fix: Take one first.
+      - uses: database-mirroring
+        caps: not-supported
+        failed: A mirrored database cannot belong to an availability group.
+        fix: Remove the mirroring first.
+      - uses: system-databases-in-group
+        caps: not-supported
+        failed: System databases cannot belong to an availability group.
+        fix: Add user databases only.
+      - uses: database-in-several-groups
+        caps: not-supported
+        failed: A database belongs to one availability group at most.
+        fix: Add replicas to its group, or use a distributed availability group.
+
+  - of: availability-groups-prerequisites.several-groups
+    rules:
+      - {uses: several-availability-groups, provided: the servers carry the load (ten groups were tested)}
+      - uses: older-compatibility-level
+
+  - of: availability-groups-prerequisites.layout
+    rules:
+      - uses: same-file-paths
+      - {uses: different-file-paths, provided: you restore the secondaries WITH MOVE}
+      - {uses: different-hardware, provided: each replica can carry the workload}
+
+  - of: availability-groups-transactions.from-2016
+    rules:
+      - uses: distributed-transactions
+        requires: {workload.release: {at_least: sql-server-2016}}
+        caps: not-supported
+        failed: Before SQL Server 2016 availability groups do not support distributed transactions.
+        fix: Use SQL Server 2016 SP2 or later, or a failover cluster instance.
+      - id: dtc-support
+        uses: distributed-transactions
+        applies: {workload.release: {at_least: sql-server-2016}}
+        provided: the group has DTC_SUPPORT = PER_DB
+      - uses: cross-database-transactions
+        requires: {any: [{workload.release: {at_least: sql-server-2017}}, {workload.release: sql-server-2016, workload.service_pack: {at_least: 2}}]}
+        caps: not-supported
+        failed: Before SQL Server 2016 SP2 availability groups do not support cross-database transactions in one instance.
+        fix: Use SQL Server 2016 SP2 or later, or a failover cluster instance.
+
+  - of: availability-groups-distribution.database
+    rules:
+      - {uses: distribution-database-in-group, provided: "it is a new one on Enterprise edition of 2017 CU6 or later, apart from the publisher"}
+
+  - of: availability-groups-interoperability.features
+    rules:
+      - uses: cdc
+      - uses: change-tracking
+      - uses: contained-databases
+      - uses: tde
+      - uses: database-snapshots
+      - uses: filestream
+      - uses: full-text-search
+      - uses: log-shipping
+      - uses: sql-replication
+      - uses: service-broker
+
+  - of: basic-availability-groups.idle-secondary
+    rules:
+      - uses: readable-secondary
+        requires: {workload.edition: [enterprise, developer, enterprise-evaluation]}
+        caps: not-supported
+        failed: Reading or checking a secondary replica needs Enterprise edition.
+        fix: Do this on the primary replica, or use Enterprise edition.
+      - uses: secondary-backups
+        requires: {workload.edition: [enterprise, developer, enterprise-evaluation]}
+        caps: not-supported
+        failed: Backups on a secondary replica need Enterprise edition.
+        fix: Take them on the primary replica, or use Enterprise edition.
+      - uses: secondary-differential-backups
+        requires: {workload.edition: [enterprise, developer, enterprise-evaluation]}
+        caps: not-supported
+        failed: Backups on a secondary replica need Enterprise edition.
+        fix: Take them on the primary replica, or use Enterprise edition.
+
+  - of: availability-groups-backups.kinds
+    rules:
+      - {uses: secondary-backups, applies: {workload.release: {at_most: sql-server-2022}}, provided: they are log or copy-only backups}
+      - {id: all-kinds, uses: secondary-backups, applies: {workload.release: {at_least: sql-server-2025}}}
+      - uses: secondary-differential-backups
+        requires: {workload.release: {at_least: sql-server-2025}}
+        caps: not-supported
+        failed: Before SQL Server 2025 a secondary replica takes no differential backups.
+        fix: Take them on the primary replica.
+
+  - of: availability-groups-overview.one-writable-copy
+    rules:
+      - {uses: readable-secondary, applies: {workload.release: {at_most: sql-server-2014}}}
+      - uses: writable-secondary
+        caps: not-supported
+        failed: Only the primary replica of an availability group can be written to.
+        fix: Send all writes to the primary, by the listener.

@@ -1,0 +1,85 @@
+# Distributed and contained availability groups, and groups across Windows and Linux.
+parts:
+  - of: distributed-availability-groups.may-differ
+    rules:
+      - uses: group-across-clusters
+      - uses: groups-in-different-domains
+      - uses: groups-on-different-windows
+      - uses: windows-and-linux-replicas
+      - uses: other-replicas-windows
+        applies: {uses.other-replicas-windows: {at_least: windows-server-2012}}
+        provided: the other group's Windows is supported under its SQL Server, too
+      - uses: distributed-group-replicas
+        requires: {uses.distributed-group-replicas: {at_most: 18}}
+        caps: requirement-not-met
+        failed: The distributed availability group has {uses.distributed-group-replicas} replicas; each of its two groups may have nine.
+        fix: Keep to nine replicas in each group.
+      - {uses: different-sql-releases, provided: "the writable primary has the older release, for a migration"}
+      - {id: migration, uses: primary-group-release, provided: "the writable primary has the older release, for a migration"}
+      - uses: primary-group-release
+        requires:
+          any:
+            - {uses.primary-group-release: {at_most: sql-server-2016}}
+            - {uses.primary-group-release: sql-server-2017, workload.release: {at_least: sql-server-2017}}
+            - {uses.primary-group-release: sql-server-2019, workload.release: {at_least: sql-server-2019}}
+            - {uses.primary-group-release: sql-server-2022, workload.release: {at_least: sql-server-2022}}
+            - {workload.release: {at_least: sql-server-2025}}
+        caps: requirement-not-met
+        failed: The second group of the distributed availability group has an older release than the writable one.
+        fix: Upgrade the second group first.
+
+  - of: distributed-availability-groups.from-2016
+    rules:
+      - uses: primary-group-release
+        requires: {uses.primary-group-release: {at_least: sql-server-2016}}
+        caps: not-supported
+        failed: "{uses.primary-group-release} cannot take part in a distributed availability group."
+        fix: Upgrade that group first, or use log shipping.
+
+  - of: distributed-availability-groups.by-hand
+    rules:
+      - uses: automatic-failover
+        caps: not-supported
+        failed: A distributed availability group cannot fail over automatically.
+        fix: Fail over from one group to the other by hand.
+      - uses: no-listener
+        caps: not-supported
+        failed: The groups of a distributed availability group have no listeners.
+        fix: Give each of the two groups a listener.
+
+  - of: sql-linux-groups-overview.with-windows
+    rules:
+      - uses: windows-and-linux-replicas
+        applies: {cluster.service: {is_not: dxenterprise}}
+        requires: {any: [{cluster.service: none}, {workload.distributed_availability_group: true}]}
+        caps: not-supported
+        failed: One cluster cannot have replicas on both Windows and Linux.
+        fix: Use a distributed availability group, or one without a cluster; neither fails over automatically.
+      - uses: other-replicas-windows
+        applies: {cluster.service: none, uses.other-replicas-windows: {at_least: windows-server-2019}}
+        provided: you fail over by hand, and this Windows is supported under your SQL Server
+
+  - of: contained-availability-groups.features
+    rules:
+      - uses: contained-system-databases
+      - {uses: log-shipping, unless_uses: log-shipping-target, provided: the contained group is the source of the log shipping}
+      - uses: log-shipping-target
+        caps: not-supported
+        failed: A contained availability group cannot be the target of log shipping.
+        fix: Restore the logs outside the group.
+      - uses: sql-replication
+        caps: not-supported
+        failed: A contained availability group supports no replication.
+        fix: Use an ordinary availability group for these databases.
+      - uses: merge-replication
+        caps: not-supported
+        failed: A contained availability group supports no replication.
+        fix: Use an ordinary availability group for these databases.
+      - uses: maintenance-plans
+        caps: not-supported
+        failed: A contained availability group supports no maintenance plans.
+        fix: Use an ordinary availability group for these databases.
+      - uses: ssis-packages
+        caps: not-supported
+        failed: A contained availability group supports no SSIS packages.
+        fix: Use an ordinary availability group for these databases.

@@ -1,0 +1,138 @@
+# Failover, endpoints, accounts and listeners of availability groups, and where their replicas run.
+parts:
+  - of: availability-groups-overview.failover
+    rules:
+      - {uses: automatic-failover, provided: both partners of the failover commit synchronously}
+      - uses: automatic-failover-to-asynchronous
+        caps: not-supported
+        failed: A replica with asynchronous commit cannot fail over automatically.
+        fix: Set both partners of the failover to synchronous commit.
+
+  - of: read-scale-availability-groups.no-automatic-failover
+    rules:
+      - uses: automatic-failover
+        caps: not-supported
+        failed: An availability group without a cluster cannot fail over automatically.
+        fix: Put it on a Windows failover cluster or Pacemaker, or fail over by hand.
+
+  - of: availability-groups-prerequisites.instances-by-hand
+    rules:
+      - {uses: replica-on-fci, provided: the replica on the instance is failed over by hand}
+      - id: automatic-failover
+        uses: [replica-on-fci, automatic-failover]
+        caps: not-supported
+        failed: A replica on a failover cluster instance cannot fail over automatically.
+        fix: Set this replica to manual failover, or put it on a stand-alone instance.
+      - uses: replica-on-fci-node
+        caps: not-supported
+        failed: A node that may own the failover cluster instance holds another replica of the same group.
+        fix: Put that replica on a node that is no possible owner of the instance.
+
+  - of: availability-groups-prerequisites.not-by-cluster-manager
+    rules:
+      - {uses: failover-by-transact-sql, applies: {cluster.service: mscs}}
+      - uses: group-in-cluster-manager
+        caps: requirement-not-met
+        failed: The availability group is handled in Failover Cluster Manager.
+        fix: Fail it over and change it by Transact-SQL or in Management Studio.
+
+  - of: sql-linux-pacemaker-groups.failover
+    rules:
+      - uses: failover-by-pacemaker-tools
+      - uses: failover-by-transact-sql
+        caps: requirement-not-met
+        failed: Under Pacemaker the group is failed over with Transact-SQL.
+        fix: Move it with `pcs` or `crm`.
+
+  - of: availability-groups-prerequisites.one-cluster
+    rules:
+      - uses: replicas-on-one-node
+        caps: not-supported
+        failed: One node cannot hold two replicas of the same availability group.
+        fix: Give each replica a node of its own.
+      - uses: group-across-clusters
+        requires: {workload.distributed_availability_group: true}
+        caps: not-supported
+        failed: An availability group spans two clusters only while it is migrated.
+        fix: Make a group in each cluster, and join them as a distributed availability group.
+
+  - of: sql-linux-availability-groups.configuration-only-replica
+    rules:
+      - uses: configuration-only-on-express
+      - uses: several-configuration-only-replicas
+        caps: not-supported
+        failed: A group has one configuration-only replica at most.
+        fix: Keep one.
+      - uses: configuration-only-primary
+        caps: not-supported
+        failed: A configuration-only replica cannot become the primary.
+        fix: Fail over to a replica that holds the databases.
+
+  - of: availability-groups-prerequisites.alike
+    rules:
+      - uses: same-service-account
+      - {uses: different-service-accounts, unless_uses: listener-kerberos, provided: the listener needs no Kerberos}
+      - uses: listener-kerberos
+        unless_uses: different-service-accounts
+        applies: {cluster.workgroup: false}
+        provided: all instances have one service account and the listener has an SPN
+      - id: kerberos-with-different-accounts
+        uses: [listener-kerberos, different-service-accounts]
+        caps: not-supported
+        failed: For Kerberos all instances of the group need one service account.
+        fix: Run them under one domain account, and register the SPN of the listener on it.
+
+  - of: availability-groups-prerequisites.names-and-endpoints
+    rules:
+      - {uses: built-in-service-account, unless_uses: endpoints-without-certificates, provided: the endpoints use certificates}
+      - id: certificates
+        uses: [built-in-service-account, endpoints-without-certificates]
+        caps: not-supported
+        failed: Under a built-in or local account the endpoints need certificates.
+        fix: Use certificates, or a domain account.
+      - uses: no-mirroring-endpoint
+        caps: not-supported
+        failed: An instance of the group has no database mirroring endpoint.
+        fix: Create one on each instance.
+      - uses: duplicate-group-names
+        caps: not-supported
+        failed: Replicas, and the groups of one cluster, need names of their own.
+        fix: Choose another name.
+      - uses: group-name-characters
+        requires: {uses.group-name-characters: {at_most: 128}}
+        caps: not-supported
+        failed: The name of the availability group has {uses.group-name-characters} characters; it may have 128.
+        fix: Choose a shorter name.
+
+  - of: domain-independent-availability-groups.no-kerberos
+    rules:
+      - uses: listener-kerberos
+        caps: not-supported
+        failed: On a workgroup cluster the listener has no Kerberos.
+        fix: Use SQL logins, or join the nodes to a domain.
+      - uses: endpoints-without-certificates
+        caps: not-supported
+        failed: On a workgroup cluster the endpoints need certificates.
+        fix: Use certificates, or join the nodes to a domain.
+
+  - of: availability-groups-listeners.several
+    rules:
+      - {uses: several-listeners, provided: the further listeners are made in the cluster}
+
+  - of: sql-linux-groups-overview.listener-is-optional
+    rules:
+      - uses: no-listener
+
+  - of: basic-availability-groups.standard-alone
+    rules:
+      - uses: basic-group-conversion
+        caps: not-supported
+        failed: A basic availability group cannot be converted into an advanced one.
+        fix: Drop it, and create it anew on Enterprise edition.
+
+  - of: availability-groups-upgrades.no-cluster-aware-updating
+    rules:
+      - uses: cluster-aware-updating
+        caps: not-supported
+        failed: The availability group is updated by Cluster-Aware Updating.
+        fix: Update one replica after the other, the secondaries first.
