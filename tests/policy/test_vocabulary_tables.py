@@ -64,6 +64,7 @@ def tables(text, pack="acme"):
         ("not_covered: [{field: cluster.sbd, text: '{}'}]", "unknown placeholder"),
         ("procedures: [{field: cluster.sbd, how: a, source: b, title: '{release}'}]", "unknown placeholder"),
         ("procedures: [{field: cluster.sbd, how: a, source: b, when: always}]", "unknown key `when`"),
+        ("new_system_settings: [{set: {cluster.links: 2}, how: a, source: b}]", "is no setting of a node"),
         ("choices: [{field: nodes.cloud, values: [asure]}]", "is not a value"),
         ("choices: [{field: nodes.os.release, values: [rhel-9], families: [rhel]}]", "exclude each other"),
         ("candidates: [{field: nodes.cloud}]", "named values"),

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems
+from supportable.facts.fields import FIELDS
+from supportable.files.yaml_checks import Problems, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import check_places, facts_of, field_of, number_of, table_entries
@@ -40,5 +41,8 @@ def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:
     found = []
     for entry in table_entries(file, "new_system_settings", ("after", "set", "how", "source"), problems):
         after, how, source = parse_scope(entry, "after", problems), text_of(entry, "how", problems), text_of(entry, "source", problems)
-        found += [Setting(after, field, value, how, source) for field, value in facts_of(entry, "set", problems).items()]
+        for field, value in facts_of(entry, "set", problems).items():
+            if FIELDS[field].kind != "boolean" or FIELDS[field].listing != "nodes":
+                problems.say(f"`{field}` is no setting of a node", place_of(entry, "set"), "name a node's field that is `true` or `false`")
+            found.append(Setting(after, field, value is True, how, source))
     return found

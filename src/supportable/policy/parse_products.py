@@ -8,8 +8,7 @@ from supportable.files.yaml_checks import Problems, one_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import families_of, field_of, names_of, number_of, table_entries, value_of
-from supportable.policy.parse_fields import mapping_of
-from supportable.policy.parse_values import flag_of, text_of, texts_of
+from supportable.policy.parse_values import flag_of, mapping_of, text_of, texts_of
 from supportable.policy.products import Candidates, ClusterService, MinorReleases, OtherSystem, ReleaseField
 
 _BOUGHT = "nodes.os.extended_support"

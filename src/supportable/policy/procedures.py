@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.fact import Value, _Absent
 from supportable.facts.vocabulary import ranked, table
 
 
@@ -35,7 +34,7 @@ class Setting(NamedTuple):
 
     after: Condition
     field: str
-    value: Value | _Absent
+    value: bool
     how: str
     source: str
 
