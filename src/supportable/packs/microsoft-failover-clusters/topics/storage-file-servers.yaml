@@ -1,0 +1,77 @@
+# What clustered file servers serve.
+parts:
+  - of: scale-out-file-server.for-application-data
+    rules:
+      - {uses: application-data-shares}
+      - uses: user-files
+        caps: not-as-asked
+        failed: Microsoft advises against a Scale-Out File Server for the files of users.
+        fix: Use a clustered file server for general use.
+      - uses: nfs-shares
+        caps: not-supported
+        failed: A Scale-Out File Server does not serve NFS.
+        fix: Use a clustered file server for general use.
+      - uses: branchcache
+        caps: not-supported
+        failed: A Scale-Out File Server does not work with BranchCache.
+        fix: Use a clustered file server for general use.
+      - uses: work-folders
+        caps: not-supported
+        failed: A Scale-Out File Server does not work with Work Folders.
+        fix: Use a clustered file server for general use.
+      - uses: dfs-replication
+        caps: not-supported
+        failed: A Scale-Out File Server does not work with DFS Replication.
+        fix: Use a clustered file server for general use.
+      - uses: dfs-namespace-root
+        caps: not-supported
+        failed: A Scale-Out File Server cannot be the root of a DFS namespace.
+        fix: Use a clustered file server for general use.
+      - uses: file-quotas
+        caps: not-supported
+        failed: A Scale-Out File Server does not work with quotas.
+        fix: Use a clustered file server for general use.
+      - uses: file-classification
+        caps: not-supported
+        failed: A Scale-Out File Server does not work with file classification.
+        fix: Use a clustered file server for general use.
+
+  - of: scale-out-file-server.features-for-general-use
+    rules:
+      - {uses: dfs-namespaces, applies: {cluster.shared_volumes: false}}
+      - {uses: dfs-namespace-root, applies: {cluster.shared_volumes: false}}
+      - {uses: dfs-replication, applies: {cluster.shared_volumes: false}}
+      - {uses: file-quotas, applies: {cluster.shared_volumes: false}}
+      - {uses: file-screens, applies: {cluster.shared_volumes: false}}
+      - {uses: branchcache, applies: {cluster.shared_volumes: false}}
+      - {uses: work-folders, applies: {cluster.shared_volumes: false}}
+      - {uses: nfs-shares, applies: {cluster.shared_volumes: false}}
+      - {uses: user-files, applies: {cluster.shared_volumes: false}}
+
+  - of: dfs-replication.ntfs
+    rules:
+      - uses: dfs-replication
+        applies: {any: [{cluster.shared_volumes: true}, {uses: refs}]}
+        caps: not-supported
+        failed: DFS Replication works neither on Cluster Shared Volumes nor on ReFS.
+        fix: Keep its folders on an ordinary cluster disk with NTFS.
+
+  - of: dfs-namespaces.stand-alone
+    rules:
+      - {uses: stand-alone-dfs-namespace, applies: {cluster.shared_volumes: false, not: {workload.topology: scale-out-file-server}}}
+      - uses: domain-based-dfs-namespace
+        caps: not-as-asked
+        failed: A failover cluster is no supported way to keep a domain-based namespace available.
+        fix: Use several namespace servers, or a stand-alone namespace.
+
+  - of: azure-file-sync.general-use
+    rules:
+      - uses: azure-file-sync
+        applies: {cluster.storage_spaces_direct: false}
+        provided: "it is a file server for general use, with the agent on every node"
+      - id: scale-out
+        uses: azure-file-sync
+        applies: {any: [{workload.topology: scale-out-file-server}, {cluster.shared_volumes: true}, {uses: refs}]}
+        caps: not-supported
+        failed: Azure File Sync works neither on a Scale-Out File Server, Cluster Shared Volumes nor ReFS.
+        fix: Use a file server for general use, on cluster disks with NTFS.

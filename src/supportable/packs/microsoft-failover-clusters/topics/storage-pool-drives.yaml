@@ -1,0 +1,163 @@
+# The drives that Storage Spaces Direct pools.
+parts:
+  - of: storage-spaces-direct.no-raid-or-san
+    rules:
+      - {uses: nvme-drives}
+      - {uses: solid-state-drives}
+      - {uses: persistent-memory}
+      - {uses: sata-drives}
+      - {uses: sas-drives}
+      - {uses: drive-sector-formats}
+      - {uses: local-disks}
+      - {uses: controller-pass-through}
+      - {uses: jbod-enclosures, provided: each enclosure is connected to one server}
+      - uses: raid-controller
+        unless_uses: controller-pass-through
+        applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
+        caps: not-supported
+        failed: The drives of Storage Spaces Direct are behind a RAID controller that does not pass them through.
+        fix: Use a host bus adapter, or a controller in pass-through mode.
+      - id: raid-pass-through
+        uses: [raid-controller, controller-pass-through]
+        applies: {some: {nodes: {nodes.os.release: {family: windows}}}}
+        provided: the controller passes SAS drives through
+      - id: sata-behind-raid
+        uses: [raid-controller, controller-pass-through, sata-drives]
+        unless_uses: sas-drives
+        caps: not-as-asked
+        failed: A RAID controller may pass through SAS drives only.
+        fix: Connect SATA drives directly, or by a host bus adapter.
+      - uses: usb-drives
+        caps: not-as-asked
+        failed: USB is not among the ways to connect the drives of Storage Spaces Direct.
+        fix: Use SATA, SAS or NVMe.
+
+  - of: storage-spaces-direct.drives
+    rules:
+      - uses: shared-drive-enclosures
+        applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
+        caps: not-supported
+        failed: The drives of Storage Spaces Direct are shared between servers.
+        fix: Pool drives that are attached to one server each.
+      - uses: multipath-io
+        unless_uses: [san, iscsi, fibre-channel]
+        applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
+        caps: not-supported
+        failed: The drives of Storage Spaces Direct are reached by several paths.
+        fix: Pool drives that are attached to one server each, by one path.
+
+  - of: storage-spaces-direct.boot
+    rules:
+      - {uses: mirrored-boot-drive}
+      - {uses: satadom-boot-drive}
+      - {uses: boot-from-san, provided: Windows Server supports that boot device}
+
+  - of: storage-spaces-direct.power-loss-protection
+    rules:
+      - {uses: power-loss-protection}
+      - uses: consumer-ssds
+        caps: not-as-asked
+        failed: Storage Spaces Direct needs solid-state drives with power-loss protection, which consumer drives lack.
+        fix: Use drives that are made for servers.
+
+  - of: storage-spaces-direct.fewest-drives
+    rules:
+      - {uses: cache-drives, provided: each server has two cache drives and four for capacity}
+      - {uses: no-cache-drives, unless_uses: hard-disks, provided: all drives are SSD or NVMe}
+      - uses: cache-drive-size-gb
+        requires: {uses.cache-drive-size-gb: {at_least: 32}}
+        caps: not-as-asked
+        failed: A cache drive is smaller than 32 GB.
+        fix: Use larger ones.
+      - uses: cache-drives-per-node
+        requires: {uses.cache-drives-per-node: {at_least: 2}}
+        caps: not-as-asked
+        failed: A server has fewer than two cache drives.
+        fix: Give each server at least two.
+      - uses: capacity-drives-per-node
+        requires:
+          any:
+            - {uses.capacity-drives-per-node: {at_least: 4}}
+            - all:
+                - {uses.capacity-drives-per-node: {at_least: 2}}
+                - any:
+                    - {some: {nodes: {nodes.virtual: true}}}
+                    - {all: [{some: {nodes: {nodes.os.release: azure-local}}}, {not: {uses: cache-drives}}]}
+        caps: not-as-asked
+        failed: "A server has too few capacity drives: {uses.capacity-drives-per-node}."
+        fix: Give each server at least four; two are enough in virtual machines, and in Azure Local without a cache.
+
+  - of: storage-spaces-direct.capacity
+    rules:
+      - uses: node-capacity-gb
+        applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
+        requires: {uses.node-capacity-gb: {at_most: 409600}}
+        caps: not-supported
+        failed: Storage Spaces Direct takes at most 400 TB a server.
+        fix: Spread the data over more servers or clusters.
+      - uses: pool-capacity-gb
+        applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
+        requires: {uses.pool-capacity-gb: {at_most: 4194304}}
+        caps: not-supported
+        failed: Storage Spaces Direct takes at most 4 PB a pool.
+        fix: Spread the data over more clusters.
+      - id: node-capacity-of-2016
+        uses: node-capacity-gb
+        applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
+        requires: {uses.node-capacity-gb: {at_most: 102400}}
+        caps: not-supported
+        failed: On Windows Server 2016 Storage Spaces Direct takes at most 100 TB a server.
+        fix: Upgrade the nodes, or spread the data over more servers.
+      - id: pool-capacity-of-2016
+        uses: pool-capacity-gb
+        applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
+        requires: {uses.pool-capacity-gb: {at_most: 1048576}}
+        caps: not-supported
+        failed: On Windows Server 2016 Storage Spaces Direct takes at most 1 PB a pool.
+        fix: Upgrade the nodes, or spread the data over more clusters.
+
+  - of: drive-symmetry.types-and-numbers
+    rules:
+      - {uses: identical-drives}
+      - {id: while-changing, uses: [different-drive-counts, changing-drives], provided: "it lasts only while drives fail, are added or are removed"}
+      - uses: different-drive-counts
+        unless_uses: changing-drives
+        caps: not-supported
+        failed: The servers have different numbers of drives.
+        fix: Give every server the same number of each type.
+      - uses: different-drive-types
+        caps: not-supported
+        failed: The servers have different types of drives.
+        fix: Give every server the same types.
+
+  - of: drive-symmetry.models-and-sizes
+    rules:
+      - {uses: different-drive-models, provided: every server has the same number of each type of drive}
+
+  - of: drive-symmetry.not-hard-disks-alone
+    rules:
+      - uses: hard-disks
+        applies: {any: [{uses: cache-drives}, {uses: solid-state-drives}, {uses: nvme-drives}]}
+        provided: each server has two cache drives and four for capacity
+      - uses: hard-disks-only
+        unless_uses: [cache-drives, solid-state-drives, nvme-drives]
+        applies: {some: {nodes: {nodes.virtual: false}}}
+        caps: not-supported
+        failed: Storage Spaces Direct has hard disks and no cache.
+        fix: Add two SSD or NVMe drives to each server.
+
+  - of: storage-architectures.pool-beside-san
+    rules:
+      - uses: san
+        applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
+        provided: the disks of the SAN stay out of the pool
+      - id: san-before-2022
+        uses: san
+        applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {at_most: windows-server-2019}}}}
+        caps: not-supported
+        failed: Before Windows Server 2022 a cluster cannot combine Storage Spaces Direct with a SAN.
+        fix: Use one of the two, or upgrade the nodes.
+      - uses: refs-on-san
+        caps: not-as-asked
+        failed: Beside Storage Spaces Direct the shared volumes of a SAN need NTFS.
+        fix: Format them with NTFS, and those of the pool with ReFS.

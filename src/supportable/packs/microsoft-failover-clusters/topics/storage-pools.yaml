@@ -1,0 +1,169 @@
+# The volumes, networks and racks of Storage Spaces Direct.
+parts:
+  - of: azure-local-comparison.features
+    rules:
+      - uses: thin-provisioning
+        applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.virtual: false}}}
+        requires: {some: {nodes: {any: [{nodes.os.release: {at_least: windows-server-2025}}, {nodes.os.release: azure-local}]}}}
+        caps: not-supported
+        failed: Storage Spaces Direct has thin provisioning from Windows Server 2025 on.
+        fix: Use fixed volumes, or upgrade the nodes.
+
+  - of: pool-scaling-in.enough-left
+    rules:
+      - {uses: removing-pool-node, applies: {count: {nodes: {at_least: 3}}}, provided: the other servers are enough for the data and its resiliency}
+
+  - of: quorum-modes.votes
+    rules:
+      - uses: simultaneous-node-failures
+        applies: {cluster.storage_spaces_direct: true, uses.simultaneous-node-failures: {at_least: 3}}
+        caps: not-supported
+        failed: Storage Spaces Direct bears at most two failed nodes at a time.
+        fix: Replicate to a second cluster.
+
+  - of: storage-spaces-direct.network
+    rules:
+      - uses: storage-network-gbit
+        applies: {some: {nodes: {nodes.os.release: {family: windows}}}}
+        requires: {uses.storage-network-gbit: {at_least: 10}}
+        caps: not-as-asked
+        failed: The nodes are connected at less than 10 Gbit/s.
+        fix: Connect them at 10 Gbit/s or more.
+      - {uses: rdma}
+      - {uses: storage-network-without-rdma, applies: {some: {nodes: {nodes.os.release: {family: windows}}}}}
+
+  - of: storage-spaces-direct.switchless
+    rules:
+      - {uses: switchless-storage-network, applies: {some: {nodes: {nodes.os.release: {family: windows}}}}}
+
+  - of: nested-resiliency.no-conversion
+    rules:
+      - uses: changing-volume-resiliency
+        caps: not-supported
+        failed: The resiliency of a volume cannot be changed.
+        fix: Create a new volume and move the data.
+
+  - of: nested-resiliency.two-servers
+    rules:
+      - {uses: nested-resiliency, provided: the cluster has exactly two servers}
+      - id: servers
+        uses: nested-resiliency
+        applies: {any: [{count: {nodes: {at_most: 1}}}, {count: {nodes: {at_least: 3}}}]}
+        caps: not-supported
+        failed: Nested resiliency is for exactly two servers.
+        fix: From three servers on use a three-way mirror.
+      - id: nested-resiliency-on-2016
+        uses: nested-resiliency
+        applies: {some: {nodes: {nodes.os.release: {at_most: windows-server-2016}}}}
+        caps: not-supported
+        failed: Windows Server 2016 has no nested resiliency.
+        fix: Upgrade the nodes.
+
+  - of: pool-resiliency.fewest-servers
+    rules:
+      - {uses: two-way-mirror}
+      - {uses: three-way-mirror, provided: the cluster has at least three servers}
+      - id: servers-for-three-way-mirror
+        uses: three-way-mirror
+        applies: {count: {nodes: {at_most: 2}}}
+        caps: not-supported
+        failed: A three-way mirror needs three servers.
+        fix: Add a server, or use nested resiliency.
+      - {uses: single-parity, provided: the cluster has at least three servers}
+      - id: servers-for-single-parity
+        uses: single-parity
+        applies: {count: {nodes: {at_most: 2}}}
+        caps: not-supported
+        failed: Single parity needs three servers.
+        fix: Add a server, or use nested resiliency.
+      - {uses: dual-parity, provided: the cluster has at least four servers}
+      - id: servers-for-dual-parity
+        uses: dual-parity
+        applies: {count: {nodes: {at_most: 3}}}
+        caps: not-supported
+        failed: Dual parity needs four servers.
+        fix: Add servers, or use a mirror.
+      - {uses: mirror-accelerated-parity, provided: the cluster has at least four servers}
+      - id: servers-for-mirror-accelerated-parity
+        uses: mirror-accelerated-parity
+        applies: {count: {nodes: {at_most: 3}}}
+        caps: not-supported
+        failed: Mirror-accelerated parity needs four servers.
+        fix: Add servers, or use a mirror.
+
+  - of: storage-spaces-direct-in-guests.no-resizing
+    rules:
+      - uses: resizing-pooled-virtual-disks
+        caps: not-supported
+        failed: Virtual disks under Storage Spaces Direct are resized.
+        fix: Add disks of the same size instead.
+
+  - of: cluster-topologies.campus
+    rules:
+      - uses: campus-cluster
+        applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}
+        provided: KB5072033 is installed and two equal racks are at most 1 ms apart
+      - id: before-2025
+        uses: campus-cluster
+        applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}
+        caps: not-supported
+        failed: A campus cluster of Storage Spaces Direct needs Windows Server 2025.
+        fix: Upgrade the nodes.
+      - id: without-update
+        uses: [campus-cluster, missing-kb5072033]
+        applies: {cluster.storage_spaces_direct: true}
+        caps: not-supported
+        failed: A campus cluster needs KB5072033 on every node.
+        fix: Install it.
+      - id: nodes
+        uses: campus-cluster
+        applies:
+          cluster.storage_spaces_direct: true
+          any:
+            - {all: [{count: {nodes: {at_least: 3}}}, {count: {nodes: {at_most: 3}}}]}
+            - {all: [{count: {nodes: {at_least: 5}}}, {count: {nodes: {at_most: 5}}}]}
+            - {all: [{count: {nodes: {at_least: 7}}}, {count: {nodes: {at_most: 7}}}]}
+            - {all: [{count: {nodes: {at_least: 9}}}, {count: {nodes: {at_most: 9}}}]}
+            - {count: {nodes: {at_least: 11}}}
+        caps: not-supported
+        failed: A campus cluster has two equal racks of up to five nodes each.
+        fix: Use 2, 4, 6, 8 or 10 nodes.
+      - id: uneven-racks
+        uses: [campus-cluster, uneven-racks]
+        applies: {cluster.storage_spaces_direct: true}
+        caps: not-supported
+        failed: A campus cluster has as many nodes in one rack as in the other.
+        fix: Add a node.
+      - id: nodes-in-racks
+        uses: [campus-cluster, nodes-in-first-rack, nodes-in-second-rack]
+        applies: {cluster.storage_spaces_direct: true}
+        requires:
+          any:
+            - {uses.nodes-in-first-rack: 1, uses.nodes-in-second-rack: 1}
+            - {uses.nodes-in-first-rack: 2, uses.nodes-in-second-rack: 2}
+            - {uses.nodes-in-first-rack: 3, uses.nodes-in-second-rack: 3}
+            - {uses.nodes-in-first-rack: 4, uses.nodes-in-second-rack: 4}
+            - {uses.nodes-in-first-rack: 5, uses.nodes-in-second-rack: 5}
+        caps: not-supported
+        failed: "The racks have {uses.nodes-in-first-rack} and {uses.nodes-in-second-rack} nodes; those of a campus cluster are equal, with up to five each."
+        fix: Put the same number of nodes, five at most, into each rack.
+
+  - of: campus-clusters.prerequisites
+    rules:
+      - id: racks
+        uses: [campus-cluster, racks]
+        requires: {uses.racks: 2}
+        caps: not-as-asked
+        failed: A campus cluster has exactly two racks.
+        fix: Put the nodes into two racks.
+      - id: drives
+        uses: campus-cluster
+        applies: {any: [{uses: hard-disks}, {uses: hard-disks-only}, {uses: cache-drives}, {all: [{uses: nvme-drives}, {uses: solid-state-drives}]}]}
+        caps: not-as-asked
+        failed: A campus cluster has flash drives of one type, without hard disks or a cache.
+        fix: Use SSD or NVMe drives of one type.
+      - id: witness-in-rack
+        uses: [campus-cluster, witness-in-rack]
+        caps: not-as-asked
+        failed: The witness of a campus cluster stands in one of its racks.
+        fix: Put it in a third place, or use a cloud witness.

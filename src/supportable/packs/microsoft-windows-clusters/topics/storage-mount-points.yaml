@@ -1,0 +1,8 @@
+# Mount points on the disks of a cluster.
+parts:
+  - of: kb947021.no-mount-point-across
+    rules:
+      - uses: mount-points-on-local-or-witness-disk
+        caps: not-supported
+        failed: A mount point joins a clustered and a local disk, or lies on the witness disk.
+        fix: Mount it in a folder of another disk of the same role.
