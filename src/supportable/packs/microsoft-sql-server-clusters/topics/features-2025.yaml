@@ -1,0 +1,84 @@
+# Which edition of SQL Server 2025 has which feature, and how much of a machine it uses.
+# Web edition is left open where the cells differ between revisions of the page.
+parts:
+  - of: sql-server-2025-features.enterprise
+    rules:
+      - {uses: asynchronous-mirroring, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
+        caps: not-supported, failed: "In SQL Server 2025 only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition."}
+      - {uses: peer-to-peer-replication, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
+        caps: not-supported, failed: "In SQL Server 2025 only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition."}
+      - {uses: online-index-rebuilds, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
+        caps: not-supported, failed: "In SQL Server 2025 only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition."}
+      - {uses: online-restores, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
+        caps: not-supported, failed: "In SQL Server 2025 only Enterprise edition has online restores.", fix: "Use Enterprise edition."}
+      - {uses: automatic-tuning, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
+        caps: not-supported, failed: "In SQL Server 2025 only Enterprise edition has automatic tuning.", fix: "Use Enterprise edition."}
+
+  - of: sql-server-2025-features.standard
+    rules:
+      - {uses: resource-governor, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no Resource Governor.", fix: "Use Standard or Enterprise edition."}
+      - {uses: tde, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no transparent data encryption.", fix: "Use Standard or Enterprise edition."}
+      - {uses: log-shipping, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no log shipping.", fix: "Use Standard or Enterprise edition."}
+      - {uses: database-mirroring, unless_uses: mirroring-witness, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no database mirroring, except as the witness.", fix: "Use Standard or Enterprise edition."}
+      - {uses: sql-replication, unless_uses: replication-subscriber, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition."}
+      - {uses: merge-replication, unless_uses: replication-subscriber, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition."}
+      - {uses: backup-compression, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no backup compression.", fix: "Use Standard or Enterprise edition."}
+      - {uses: backup-encryption, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no backup encryption.", fix: "Use Standard or Enterprise edition."}
+      - {uses: sql-server-agent, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no SQL Server Agent.", fix: "Use Standard or Enterprise edition."}
+      - {uses: cdc, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no change data capture.", fix: "Use Standard or Enterprise edition."}
+      - {uses: database-mail, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no Database Mail.", fix: "Use Standard or Enterprise edition."}
+      - {uses: buffer-pool-extension, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
+        caps: not-supported, failed: "Express edition of SQL Server 2025 has no buffer pool extension.", fix: "Use Standard or Enterprise edition."}
+      - {id: mirroring-witness, uses: [mirroring-witness, database-mirroring], provided: Express is the witness only}
+      - {uses: replication-subscriber, provided: the publisher has Standard or Enterprise edition}
+      - {id: transactional-subscriber, uses: [sql-replication, replication-subscriber]}
+      - {id: merge-subscriber, uses: [merge-replication, replication-subscriber]}
+
+  - of: sql-server-2025-features.express
+    rules:
+      - {uses: table-partitioning}
+      - {uses: data-compression}
+      - {uses: in-memory-oltp}
+      - {uses: database-snapshots}
+      - {uses: columnstore-indexes}
+      - {uses: query-store}
+      - {uses: filestream}
+      - {uses: always-encrypted}
+      - {uses: row-level-security}
+      - {uses: data-masking}
+      - {uses: temporal-tables}
+      - {uses: change-tracking}
+      - {uses: database-auditing}
+
+  - of: sql-server-2025-features.limits
+    rules:
+      - {uses: database-size-gb, applies: {workload.edition: express}, requires: {uses.database-size-gb: {at_most: 50}},
+        caps: not-supported, failed: "A database of SQL Server 2025 Express holds at most 50 GB.", fix: "Use Standard edition."}
+      # A larger machine is supported, though the instance does not use all of it.
+      - {uses: cores}
+      - {id: spare-cores-of-standard, uses: cores, applies: {workload.edition: standard, uses.cores: {above: 32}}, provided: "you accept that an instance uses at most 32 cores"}
+      - {id: cores-used-by-standard, uses: cores-used, applies: {workload.edition: standard}, requires: {uses.cores-used: {at_most: 32}},
+        caps: not-supported, failed: "An instance of SQL Server 2025 Standard uses at most 32 cores.", fix: "Use a higher edition."}
+      - {id: spare-cores-of-express, uses: cores, applies: {workload.edition: express, uses.cores: {above: 4}}, provided: "you accept that an instance uses at most 4 cores"}
+      - {id: cores-used-by-express, uses: cores-used, applies: {workload.edition: express}, requires: {uses.cores-used: {at_most: 4}},
+        caps: not-supported, failed: "An instance of SQL Server 2025 Express uses at most 4 cores.", fix: "Use a higher edition."}
+      - {uses: cores-used, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}, provided: it is licensed by cores}
+      - {uses: memory-gb}
+      - {id: spare-memory-gb-of-standard, uses: memory-gb, applies: {workload.edition: standard, uses.memory-gb: {above: 256}}, provided: "you accept that an instance uses at most 256 GB for its buffer pool"}
+      - {id: memory-used-gb-by-standard, uses: memory-used-gb, applies: {workload.edition: standard}, requires: {uses.memory-used-gb: {at_most: 256}},
+        caps: not-supported, failed: "An instance of SQL Server 2025 Standard uses at most 256 GB for its buffer pool.", fix: "Use a higher edition."}
+      - {id: spare-memory-gb-of-express, uses: memory-gb, applies: {workload.edition: express, uses.memory-gb: {above: 1}}, provided: "you accept that an instance uses at most 1,410 MB for its buffer pool"}
+      - {id: memory-used-gb-by-express, uses: memory-used-gb, applies: {workload.edition: express}, requires: {uses.memory-used-gb: {at_most: 1}},
+        caps: not-supported, failed: "An instance of SQL Server 2025 Express uses at most 1,410 MB for its buffer pool.", fix: "Use a higher edition."}
+      - {uses: memory-used-gb, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}}

@@ -1,0 +1,135 @@
+# Databases, logs and neighbours of another release of SQL Server.
+parts:
+  - of: sql-server-restores.upwards
+    rules:
+      - uses: restore-from
+        requires:
+          any:
+            - {workload.release: sql-server-2005, uses.restore-from: {at_most: sql-server-2005}}
+            - {workload.release: sql-server-2008, uses.restore-from: {at_most: sql-server-2008}}
+            - {workload.release: sql-server-2008-r2, uses.restore-from: {at_most: sql-server-2008-r2}}
+            - {workload.release: sql-server-2012, uses.restore-from: {at_most: sql-server-2012}}
+            - {workload.release: sql-server-2014, uses.restore-from: {at_most: sql-server-2014}}
+            - {workload.release: sql-server-2016, uses.restore-from: {at_most: sql-server-2016}}
+            - {workload.release: sql-server-2017, uses.restore-from: {at_most: sql-server-2017}}
+            - {workload.release: sql-server-2019, uses.restore-from: {at_most: sql-server-2019}}
+            - {workload.release: sql-server-2022, uses.restore-from: {at_most: sql-server-2022}}
+            - {workload.release: sql-server-2025, uses.restore-from: {at_most: sql-server-2025}}
+        caps: not-supported
+        failed: "{workload.release} cannot restore a backup of a later release, whatever its compatibility level."
+        fix: Restore it on the same or a later release, or copy schema and data by scripts.
+      - uses: log-shipping-from
+        applies:
+          any:
+            - {workload.release: sql-server-2005, uses.log-shipping-from: {above: sql-server-2005}}
+            - {workload.release: sql-server-2008, uses.log-shipping-from: {above: sql-server-2008}}
+            - {workload.release: sql-server-2008-r2, uses.log-shipping-from: {above: sql-server-2008-r2}}
+            - {workload.release: sql-server-2012, uses.log-shipping-from: {above: sql-server-2012}}
+            - {workload.release: sql-server-2014, uses.log-shipping-from: {above: sql-server-2014}}
+            - {workload.release: sql-server-2016, uses.log-shipping-from: {above: sql-server-2016}}
+            - {workload.release: sql-server-2017, uses.log-shipping-from: {above: sql-server-2017}}
+            - {workload.release: sql-server-2019, uses.log-shipping-from: {above: sql-server-2019}}
+            - {workload.release: sql-server-2022, uses.log-shipping-from: {above: sql-server-2022}}
+        caps: not-supported
+        failed: "{workload.release} cannot restore the log backups of a later release."
+        fix: Ship the logs to the same or a later release.
+      - uses: system-database-restore
+        caps: not-supported
+        failed: Backups of system databases cannot be restored on another release.
+        fix: Script logins and jobs instead.
+
+  - of: sql-server-attaching.upwards
+    rules:
+      - uses: attach-from
+        requires:
+          any:
+            - {workload.release: sql-server-2005, uses.attach-from: {at_most: sql-server-2005}}
+            - {workload.release: sql-server-2008, uses.attach-from: {at_most: sql-server-2008}}
+            - {workload.release: sql-server-2008-r2, uses.attach-from: {at_most: sql-server-2008-r2}}
+            - {workload.release: sql-server-2012, uses.attach-from: {at_most: sql-server-2012}}
+            - {workload.release: sql-server-2014, uses.attach-from: {at_most: sql-server-2014}}
+            - {workload.release: sql-server-2016, uses.attach-from: {at_most: sql-server-2016}}
+            - {workload.release: sql-server-2017, uses.attach-from: {at_most: sql-server-2017}}
+            - {workload.release: sql-server-2019, uses.attach-from: {at_most: sql-server-2019}}
+            - {workload.release: sql-server-2022, uses.attach-from: {at_most: sql-server-2022}}
+            - {workload.release: sql-server-2025, uses.attach-from: {at_most: sql-server-2025}}
+        caps: not-supported
+        failed: "{workload.release} cannot use the database files of a later release."
+        fix: Copy schema and data by scripts.
+
+  - of: sql-server-replication.releases
+    rules:
+      # SQL Server 2008 and 2008 R2 count as one release.
+      - uses: replication-with
+        applies: {uses.replication-with: {at_least: sql-server-2008}}
+        requires:
+          any:
+            - {workload.release: sql-server-2008, uses.replication-with: {at_least: sql-server-2008, at_most: sql-server-2014}}
+            - {workload.release: sql-server-2008-r2, uses.replication-with: {at_least: sql-server-2008, at_most: sql-server-2014}}
+            - {workload.release: sql-server-2012, uses.replication-with: {at_least: sql-server-2008, at_most: sql-server-2016}}
+            - {workload.release: sql-server-2014, uses.replication-with: {at_least: sql-server-2008, at_most: sql-server-2017}}
+            - {workload.release: sql-server-2016, uses.replication-with: {at_least: sql-server-2012, at_most: sql-server-2019}}
+            - {workload.release: sql-server-2017, uses.replication-with: {at_least: sql-server-2014, at_most: sql-server-2022}}
+            - {workload.release: sql-server-2019, uses.replication-with: {at_least: sql-server-2016, at_most: sql-server-2025}}
+            - {workload.release: sql-server-2022, uses.replication-with: {at_least: sql-server-2017, at_most: sql-server-2025}}
+            - {workload.release: sql-server-2025, uses.replication-with: {at_least: sql-server-2019, at_most: sql-server-2025}}
+        caps: not-supported
+        failed: "{uses.replication-with} and {workload.release} are more than two releases apart, and cannot replicate with each other."
+        fix: Upgrade the older server.
+      - {id: partner-in-support, uses: replication-with, applies: {uses.replication-with: {at_least: sql-server-2008}}, provided: the other release is itself in support}
+
+  - of: sql-server-side-by-side.instances
+    rules:
+      - {uses: beside-release, applies: {uses.beside-release: {at_least: sql-server-2008}}, provided: the other release is itself in support on this Windows}
+
+  - of: sql-server-mirroring.partners
+    rules:
+      - uses: mirroring-with
+        caps: requirement-not-met
+        failed: The partners of the mirroring run different releases, which is meant only for the time of an upgrade.
+        fix: Bring both to one release.
+      - id: different-editions
+        uses: [different-editions, database-mirroring]
+        unless_uses: mirroring-witness
+        caps: requirement-not-met
+        failed: The partners of the mirroring differ in their edition.
+        fix: Use one release and edition on both.
+      - id: different-releases
+        uses: [different-mirroring-releases, database-mirroring]
+        caps: requirement-not-met
+        failed: The partners of the mirroring differ in their release.
+        fix: Use one release and edition on both.
+      - id: simple-recovery
+        uses: [simple-recovery, database-mirroring]
+        caps: not-supported
+        failed: A database in simple or bulk-logged recovery cannot be mirrored.
+        fix: Change the database, or use a failover cluster instance.
+      - id: system-databases
+        uses: [system-databases, database-mirroring]
+        caps: not-supported
+        failed: A system database cannot be mirrored.
+        fix: Use a failover cluster instance.
+      - id: filestream
+        uses: [filestream, database-mirroring]
+        caps: not-supported
+        failed: A database with FILESTREAM cannot be mirrored.
+        fix: Change the database, or use a failover cluster instance.
+      - id: distributed-transactions
+        uses: [distributed-transactions, database-mirroring]
+        caps: not-supported
+        failed: A database with distributed transactions cannot be mirrored.
+        fix: Change the database, or use a failover cluster instance.
+
+  - of: sql-server-compatibility-levels.range
+    rules:
+      - uses: compatibility-level
+        requires:
+          any:
+            - {workload.release: sql-server-2014, uses.compatibility-level: {at_least: 100, at_most: 120}}
+            - {workload.release: sql-server-2016, uses.compatibility-level: {at_least: 100, at_most: 130}}
+            - {workload.release: sql-server-2017, uses.compatibility-level: {at_least: 100, at_most: 140}}
+            - {workload.release: sql-server-2019, uses.compatibility-level: {at_least: 100, at_most: 150}}
+            - {workload.release: sql-server-2022, uses.compatibility-level: {at_least: 100, at_most: 160}}
+        caps: not-supported
+        failed: "{workload.release} has no compatibility level {uses.compatibility-level}."
+        fix: "Use a level from 100 to that of the release: 120 for SQL Server 2014, 130 for 2016, 140 for 2017, 150 for 2019, 160 for 2022."

@@ -1,0 +1,180 @@
+# The systems, containers and virtual machines that SQL Server runs on, and its accounts, protocols and updates.
+parts:
+  - of: kb2681562.client-windows
+    rules:
+      - id: windows-11
+        uses: windows-client
+        applies: {uses.windows-client: 11}
+        requires: {workload.release: {at_least: sql-server-2017}}
+        caps: not-supported
+        failed: "{workload.release} is not supported on Windows 11."
+        fix: Change the release of one of the two.
+      - id: windows-10
+        uses: windows-client
+        applies: {uses.windows-client: 10}
+        requires: {workload.release: {at_least: sql-server-2012}}
+        caps: not-supported
+        failed: "{workload.release} is not supported on Windows 10."
+        fix: Change the release of one of the two.
+      - id: windows-8
+        uses: windows-client
+        applies: {uses.windows-client: 8, workload.release: {at_least: sql-server-2019}}
+        caps: not-supported
+        failed: "{workload.release} is not supported on Windows 8 or 8.1."
+        fix: Change the release of one of the two.
+      - id: in-support
+        uses: windows-client
+        applies: {uses.windows-client: [10, 11], cluster.service: none}
+        provided: it is Standard, Developer or Express edition, this Windows is in support and both are up to date
+
+  - of: sql-server-2016-requirements.x64-and-servers
+    rules:
+      - id: windows-7
+        uses: windows-client
+        applies: {uses.windows-client: {at_most: 7}}
+        caps: not-supported
+        failed: "{workload.release} is not supported on Windows 7."
+        fix: Change the release of one of the two.
+      - id: server-editions
+        uses: windows-client
+        applies: {workload.edition: [enterprise, web]}
+        caps: not-supported
+        failed: Enterprise and Web edition need Windows Server.
+        fix: Use Developer, Standard or Express edition there.
+      - uses: 32-bit-sql-server
+        caps: not-supported
+        failed: SQL Server has no 32-bit version from 2016 on.
+        fix: Use a 64-bit Windows.
+
+  - of: sql-server-2016-requirements.case-insensitive
+    rules:
+      - uses: case-sensitive-windows
+        caps: not-supported
+        failed: Case sensitivity is switched on in Windows.
+        fix: Switch it off; a collation may still be case-sensitive.
+
+  - of: kb4047326.systems-and-file-systems
+    rules:
+      - uses: unlisted-distribution
+        caps: limited-or-none
+        failed: SQL Server runs on a distribution that Microsoft does not list.
+        fix: Use a release of RHEL or Ubuntu that this release of SQL Server supports.
+      - uses: macos-or-freebsd
+        caps: limited-or-none
+        failed: SQL Server runs on a system that Microsoft does not list.
+        fix: Use Windows, RHEL or Ubuntu.
+      - uses: arm-processors
+        caps: limited-or-none
+        failed: SQL Server is supported on x64 processors only.
+        fix: Use machines with processors of Intel or AMD.
+
+  - of: kb4047326.containers
+    rules:
+      - uses: containers
+        applies: {cluster.service: none, some: {nodes: {nodes.os.release: {family: [rhel, sles, ubuntu]}}}}
+        provided: container and host have the same distribution and major release
+      - uses: container-of-another-distribution
+        caps: limited-or-none
+        failed: The container and its host have different distributions.
+        fix: Use an image of the distribution and major release of the host.
+      - uses: windows-containers
+        caps: not-supported
+        failed: SQL Server runs in a Windows container.
+        fix: Use a Linux container or a virtual machine.
+
+  - of: kb4047326.older-updates
+    rules:
+      - {uses: older-cumulative-update, provided: you install a later CU where support asks for it}
+
+  - of: sql-server-security-updates.scope
+    rules:
+      - uses: product-support-under-esu
+        caps: requirement-not-met
+        failed: Extended Security Updates bring no support for SQL Server itself, only for the updates.
+        fix: Upgrade to a release in support.
+
+  - of: sql-server-2017-editions.developer
+    rules:
+      - uses: production-use
+        caps: not-supported
+        failed: Developer edition is not licensed for production.
+        fix: Use Standard or Enterprise edition.
+
+  - of: sql-linux-features.present
+    rules:
+      - {uses: log-shipping, applies: {workload.edition: {none_of: [express, web]}}}
+      - {uses: tde, applies: {workload.edition: {none_of: [express, web]}}}
+      - {uses: backup-compression, applies: {workload.edition: {none_of: [express, web]}}}
+
+  - of: sql-linux-features.missing
+    rules:
+      - {uses: database-mirroring, caps: not-supported, failed: SQL Server on Linux has no database mirroring., fix: Run it on Windows.}
+      - {uses: merge-replication, caps: not-supported, failed: SQL Server on Linux has no merge replication., fix: Run it on Windows.}
+      - {uses: filestream, caps: not-supported, failed: SQL Server on Linux has no FILESTREAM or FileTable., fix: Run it on Windows.}
+      - {uses: xp-cmdshell, caps: not-supported, failed: SQL Server on Linux has no xp_cmdshell., fix: Run it on Windows.}
+      - {uses: analysis-services, caps: not-supported, failed: SQL Server on Linux has no Analysis Services., fix: Run it on Windows.}
+      - {uses: reporting-services, caps: not-supported, failed: SQL Server on Linux has no Reporting Services., fix: Run it on Windows.}
+
+  - of: sql-server-tls.versions
+    rules:
+      - {uses: tls-12}
+      - uses: tls-12-disabled
+        applies: {workload.release: {at_least: sql-server-2022}, some: {nodes: {nodes.os.release: {family: windows}}}}
+        caps: requirement-not-met
+        failed: TLS 1.2 is switched off, and SQL Server needs it.
+        fix: Leave TLS 1.2 switched on.
+      - id: tls-13-before-2022
+        uses: tls-13
+        applies: {workload.release: {at_most: sql-server-2019}}
+        caps: not-supported
+        failed: SQL Server 2019 and earlier does not support TLS 1.3.
+        fix: Use TLS 1.2.
+      - uses: tls-13
+        applies: {workload.release: {at_least: sql-server-2022}, cluster.service: none, some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
+        provided: the clients use TDS 8.0
+
+  - of: sql-server-service-accounts.group-managed
+    rules:
+      - uses: gmsa
+        requires:
+          all:
+            - some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}
+            - any: [{workload.release: {at_least: sql-server-2016}}, {workload.release: sql-server-2014, cluster.service: none}]
+        caps: not-supported
+        failed: A gMSA needs Windows Server 2012 R2 and SQL Server 2014, in a cluster 2016, or later.
+        fix: Use a domain account.
+
+  - of: sql-server-requirements.no-change-of-domain-role
+    rules:
+      - uses: changing-domain-role
+        caps: not-supported
+        failed: A server with SQL Server is made a domain controller, or ceases to be one.
+        fix: Uninstall SQL Server first, or use another server.
+
+  - of: kb956893.snapshots
+    rules:
+      - uses: snapshots-without-vss
+        caps: not-supported
+        failed: Snapshots of the virtual machine are made without VSS.
+        fix: Use a backup that works with the volume shadow copy service.
+
+  - of: kb956893.backups
+    rules:
+      - {uses: vss-backups}
+      - {uses: vm-snapshots, applies: {cluster.service: none}, provided: the snapshots use VSS}
+
+  - of: kb956893.quick-migration
+    rules:
+      - {uses: quick-migration, applies: {cluster.service: none, some: {nodes: {nodes.hypervisor: hyper-v}}}}
+      - uses: nested-virtualisation
+        applies: {workload.production: true}
+        caps: requirement-not-met
+        failed: Nested virtualisation is recommended for tests and development only.
+        fix: Run the virtual machine on a physical host.
+
+  - of: kb956893.hyper-v-replica
+    rules:
+      - {uses: database-mirroring, caps: not-supported, failed: Database mirroring is not supported on Hyper-V Replica., fix: Use one of the two.}
+      - {uses: log-shipping, caps: not-supported, failed: Log shipping is not supported on Hyper-V Replica., fix: Use one of the two.}
+      - {uses: sql-replication, caps: not-supported, failed: Replication is not supported on Hyper-V Replica., fix: Use one of the two.}
+      - {uses: merge-replication, caps: not-supported, failed: Replication is not supported on Hyper-V Replica., fix: Use one of the two.}

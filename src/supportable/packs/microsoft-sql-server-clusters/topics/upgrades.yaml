@@ -1,0 +1,233 @@
+# In-place upgrades, changes of the edition, and log shipping to a newer release.
+parts:
+  - of: sql-server-2016-upgrades.in-place
+    rules:
+      - uses: upgrade-from
+        requires: {uses.upgrade-from: [sql-server-2008, sql-server-2008-r2, sql-server-2012, sql-server-2014]}
+        caps: not-supported
+        failed: "{uses.upgrade-from} cannot be upgraded in place to SQL Server 2016."
+        fix: Start from one of 2008 SP4, 2008 R2 SP3, 2012 SP2, 2014, or move the databases to a new instance.
+      - id: service-pack
+        uses: [upgrade-from-service-pack, upgrade-from]
+        requires:
+          not:
+            any:
+              - {uses.upgrade-from: sql-server-2008, uses.upgrade-from-service-pack: {below: 4}}
+              - {uses.upgrade-from: sql-server-2008-r2, uses.upgrade-from-service-pack: {below: 3}}
+              - {uses.upgrade-from: sql-server-2012, uses.upgrade-from-service-pack: {below: 2}}
+        caps: not-supported
+        failed: This service pack of {uses.upgrade-from} cannot be upgraded in place to SQL Server 2016.
+        fix: Start from one of 2008 SP4, 2008 R2 SP3, 2012 SP2, 2014, or move the databases to a new instance.
+      - {id: from-2008, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2008}, provided: SQL Server 2008 has at least SP4}
+      - {id: from-2008-r2, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2008-r2}, provided: SQL Server 2008 R2 has at least SP3}
+      - {id: from-2012, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2012}, provided: SQL Server 2012 has at least SP2}
+
+  - of: sql-server-2016-upgrades.editions
+    rules:
+      - id: higher-edition
+        uses: upgrade-from-edition
+        applies: {uses.upgrade-from-edition: [express, web, standard], workload.edition: [standard, enterprise]}
+      - id: lower-edition
+        uses: upgrade-from-edition
+        applies: {any: [{uses.upgrade-from-edition: enterprise, workload.edition: standard}, {uses.upgrade-from-edition: [enterprise, standard], workload.edition: [web, express]}]}
+        caps: not-supported
+        failed: Setup cannot change {uses.upgrade-from-edition} edition to a lower one.
+        fix: Install an instance of the lower edition, and move the databases to it.
+
+  - of: sql-server-2017-upgrades.in-place
+    rules:
+      - uses: upgrade-from
+        requires: {uses.upgrade-from: [sql-server-2008, sql-server-2008-r2, sql-server-2012, sql-server-2014, sql-server-2016]}
+        caps: not-supported
+        failed: "{uses.upgrade-from} cannot be upgraded in place to SQL Server 2017."
+        fix: Start from one of 2008 SP4, 2008 R2 SP3, 2012 SP2, 2014, 2016, or move the databases to a new instance.
+      - id: service-pack
+        uses: [upgrade-from-service-pack, upgrade-from]
+        requires:
+          not:
+            any:
+              - {uses.upgrade-from: sql-server-2008, uses.upgrade-from-service-pack: {below: 4}}
+              - {uses.upgrade-from: sql-server-2008-r2, uses.upgrade-from-service-pack: {below: 3}}
+              - {uses.upgrade-from: sql-server-2012, uses.upgrade-from-service-pack: {below: 2}}
+        caps: not-supported
+        failed: This service pack of {uses.upgrade-from} cannot be upgraded in place to SQL Server 2017.
+        fix: Start from one of 2008 SP4, 2008 R2 SP3, 2012 SP2, 2014, 2016, or move the databases to a new instance.
+      - {id: from-2008, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2008}, provided: SQL Server 2008 has at least SP4}
+      - {id: from-2008-r2, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2008-r2}, provided: SQL Server 2008 R2 has at least SP3}
+      - {id: from-2012, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2012}, provided: SQL Server 2012 has at least SP2}
+
+  - of: sql-server-2017-upgrades.editions
+    rules:
+      - id: higher-edition
+        uses: upgrade-from-edition
+        applies: {uses.upgrade-from-edition: [express, web, standard], workload.edition: [standard, enterprise]}
+      - id: lower-edition
+        uses: upgrade-from-edition
+        applies: {any: [{uses.upgrade-from-edition: enterprise, workload.edition: standard}, {uses.upgrade-from-edition: [enterprise, standard], workload.edition: [web, express]}]}
+        caps: not-supported
+        failed: Setup cannot change {uses.upgrade-from-edition} edition to a lower one.
+        fix: Install an instance of the lower edition, and move the databases to it.
+
+  - of: sql-server-2019-upgrades.in-place
+    rules:
+      - uses: upgrade-from
+        requires: {uses.upgrade-from: [sql-server-2012, sql-server-2014, sql-server-2016, sql-server-2017]}
+        caps: not-supported
+        failed: "{uses.upgrade-from} cannot be upgraded in place to SQL Server 2019."
+        fix: Start from one of 2012 SP4, 2014 SP2, 2016, 2017, or move the databases to a new instance.
+      - id: service-pack
+        uses: [upgrade-from-service-pack, upgrade-from]
+        requires:
+          not:
+            any:
+              - {uses.upgrade-from: sql-server-2012, uses.upgrade-from-service-pack: {below: 4}}
+              - {uses.upgrade-from: sql-server-2014, uses.upgrade-from-service-pack: {below: 2}}
+        caps: not-supported
+        failed: This service pack of {uses.upgrade-from} cannot be upgraded in place to SQL Server 2019.
+        fix: Start from one of 2012 SP4, 2014 SP2, 2016, 2017, or move the databases to a new instance.
+      - {id: from-2012, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2012}, provided: SQL Server 2012 has at least SP4}
+      - {id: from-2014, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2014}, provided: SQL Server 2014 has at least SP2}
+
+  - of: sql-server-2019-upgrades.editions
+    rules:
+      - id: higher-edition
+        uses: upgrade-from-edition
+        applies: {uses.upgrade-from-edition: [express, web, standard], workload.edition: [standard, enterprise]}
+      - id: lower-edition
+        uses: upgrade-from-edition
+        applies: {any: [{uses.upgrade-from-edition: enterprise, workload.edition: standard}, {uses.upgrade-from-edition: [enterprise, standard], workload.edition: [web, express]}]}
+        caps: not-supported
+        failed: Setup cannot change {uses.upgrade-from-edition} edition to a lower one.
+        fix: Install an instance of the lower edition, and move the databases to it.
+
+  - of: sql-server-2019-upgrades.log-shipping
+    rules:
+      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2019}}, provided: you need not fail back}
+      - id: from-2008
+        uses: log-shipping-from
+        unless_uses: log-shipping-from-service-pack
+        applies: {uses.log-shipping-from: [sql-server-2008, sql-server-2008-r2]}
+        provided: SQL Server 2008 has at least SP3, or 2008 R2 at least SP2
+      - id: service-pack
+        uses: [log-shipping-from-service-pack, log-shipping-from]
+        requires:
+          not:
+            any:
+              - {uses.log-shipping-from: sql-server-2008, uses.log-shipping-from-service-pack: {below: 3}}
+              - {uses.log-shipping-from: sql-server-2008-r2, uses.log-shipping-from-service-pack: {below: 2}}
+        caps: not-supported
+        failed: SQL Server 2008 needs SP3, and 2008 R2 needs SP2, to ship logs to SQL Server 2019.
+        fix: Install the service pack first.
+
+  - of: sql-server-2022-upgrades.in-place
+    rules:
+      - uses: upgrade-from
+        requires: {uses.upgrade-from: [sql-server-2012, sql-server-2014, sql-server-2016, sql-server-2017, sql-server-2019]}
+        caps: not-supported
+        failed: "{uses.upgrade-from} cannot be upgraded in place to SQL Server 2022."
+        fix: Start from one of 2012 SP4, 2014 SP3, 2016 SP3, 2017, 2019, or move the databases to a new instance.
+      - id: service-pack
+        uses: [upgrade-from-service-pack, upgrade-from]
+        requires:
+          not:
+            any:
+              - {uses.upgrade-from: sql-server-2012, uses.upgrade-from-service-pack: {below: 4}}
+              - {uses.upgrade-from: sql-server-2014, uses.upgrade-from-service-pack: {below: 3}}
+              - {uses.upgrade-from: sql-server-2016, uses.upgrade-from-service-pack: {below: 3}}
+        caps: not-supported
+        failed: This service pack of {uses.upgrade-from} cannot be upgraded in place to SQL Server 2022.
+        fix: Start from one of 2012 SP4, 2014 SP3, 2016 SP3, 2017, 2019, or move the databases to a new instance.
+      - {id: from-2012, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2012}, provided: SQL Server 2012 has at least SP4}
+      - {id: from-2014, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2014}, provided: SQL Server 2014 has at least SP3}
+      - {id: from-2016, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2016}, provided: SQL Server 2016 has at least SP3}
+
+  - of: sql-server-2022-upgrades.editions
+    rules:
+      - id: higher-edition
+        uses: upgrade-from-edition
+        applies: {uses.upgrade-from-edition: [express, web, standard], workload.edition: [standard, enterprise]}
+      - id: lower-edition
+        uses: upgrade-from-edition
+        applies: {any: [{uses.upgrade-from-edition: enterprise, workload.edition: standard}, {uses.upgrade-from-edition: [enterprise, standard], workload.edition: [web, express]}]}
+        caps: not-supported
+        failed: Setup cannot change {uses.upgrade-from-edition} edition to a lower one.
+        fix: Install an instance of the lower edition, and move the databases to it.
+
+  - of: sql-server-2022-upgrades.log-shipping
+    rules:
+      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2022}}, provided: you need not fail back}
+      - id: from-2008
+        uses: log-shipping-from
+        unless_uses: log-shipping-from-service-pack
+        applies: {uses.log-shipping-from: [sql-server-2008, sql-server-2008-r2]}
+        provided: SQL Server 2008 has at least SP3, or 2008 R2 at least SP2
+      - id: service-pack
+        uses: [log-shipping-from-service-pack, log-shipping-from]
+        requires:
+          not:
+            any:
+              - {uses.log-shipping-from: sql-server-2008, uses.log-shipping-from-service-pack: {below: 3}}
+              - {uses.log-shipping-from: sql-server-2008-r2, uses.log-shipping-from-service-pack: {below: 2}}
+        caps: not-supported
+        failed: SQL Server 2008 needs SP3, and 2008 R2 needs SP2, to ship logs to SQL Server 2022.
+        fix: Install the service pack first.
+
+  - of: sql-server-2025-upgrades.in-place
+    rules:
+      - uses: upgrade-from
+        requires: {uses.upgrade-from: [sql-server-2014, sql-server-2016, sql-server-2017, sql-server-2019, sql-server-2022]}
+        caps: not-supported
+        failed: "{uses.upgrade-from} cannot be upgraded in place to SQL Server 2025."
+        fix: Start from one of 2014 SP3, 2016 SP3, 2017, 2019, 2022, or move the databases to a new instance.
+      - id: service-pack
+        uses: [upgrade-from-service-pack, upgrade-from]
+        requires:
+          not:
+            any:
+              - {uses.upgrade-from: sql-server-2014, uses.upgrade-from-service-pack: {below: 3}}
+              - {uses.upgrade-from: sql-server-2016, uses.upgrade-from-service-pack: {below: 3}}
+        caps: not-supported
+        failed: This service pack of {uses.upgrade-from} cannot be upgraded in place to SQL Server 2025.
+        fix: Start from one of 2014 SP3, 2016 SP3, 2017, 2019, 2022, or move the databases to a new instance.
+      - {id: from-2014, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2014}, provided: SQL Server 2014 has at least SP3}
+      - {id: from-2016, uses: upgrade-from, unless_uses: upgrade-from-service-pack, applies: {uses.upgrade-from: sql-server-2016}, provided: SQL Server 2016 has at least SP3}
+
+  - of: sql-server-2025-upgrades.editions
+    rules:
+      - id: higher-edition
+        uses: upgrade-from-edition
+        applies: {uses.upgrade-from-edition: [express, web, standard], workload.edition: [standard, enterprise]}
+      - id: lower-edition
+        uses: upgrade-from-edition
+        applies: {any: [{uses.upgrade-from-edition: enterprise, workload.edition: standard}, {uses.upgrade-from-edition: [enterprise, standard], workload.edition: [web, express]}]}
+        caps: not-supported
+        failed: Setup cannot change {uses.upgrade-from-edition} edition to a lower one.
+        fix: Install an instance of the lower edition, and move the databases to it.
+
+  - of: sql-server-2025-upgrades.log-shipping
+    rules:
+      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2025}}, provided: you need not fail back}
+      - id: from-2008
+        uses: log-shipping-from
+        unless_uses: log-shipping-from-service-pack
+        applies: {uses.log-shipping-from: [sql-server-2008, sql-server-2008-r2]}
+        provided: SQL Server 2008 has at least SP3, or 2008 R2 at least SP2
+      - id: service-pack
+        uses: [log-shipping-from-service-pack, log-shipping-from]
+        requires:
+          not:
+            any:
+              - {uses.log-shipping-from: sql-server-2008, uses.log-shipping-from-service-pack: {below: 3}}
+              - {uses.log-shipping-from: sql-server-2008-r2, uses.log-shipping-from-service-pack: {below: 2}}
+        caps: not-supported
+        failed: SQL Server 2008 needs SP3, and 2008 R2 needs SP2, to ship logs to SQL Server 2025.
+        fix: Install the service pack first.
+
+  - of: sql-server-2022-upgrades.free-editions
+    rules:
+      - uses: upgrade-from-edition
+        applies: {uses.upgrade-from-edition: [enterprise-evaluation, developer], workload.edition: [standard, enterprise]}
+        requires: {any: [{workload.topology: {is_not: failover-cluster-instance}}, {uses.upgrade-from-edition: developer, workload.edition: enterprise}]}
+        caps: not-supported
+        failed: A clustered instance of {uses.upgrade-from-edition} edition cannot be changed to this edition.
+        fix: Install a new instance, and move the databases to it.
