@@ -7,7 +7,9 @@ phrases:
 
 implied:
   - {when: {workload.product: sql-server}, near: [<linux>], unless: [windows], tries: {nodes.os.release: rhel}}
-  - {when: {workload.product: sql-server}, unless: [<linux>, "(rocky|alma|almalinux|centos|debian|fedora)"], tries: {nodes.os.release: windows}}
+  # No field holds a Windows for desktops, so only the bare pair of releases can be answered.
+  - {when: {workload.product: sql-server, uses.windows-client: {present: true}}, clustered: false, alone: []}
+  - {when: {workload.product: sql-server, uses.windows-client: none}, unless: [<linux>, "(rocky|alma|almalinux|centos|debian|fedora)"], tries: {nodes.os.release: windows}}
   - {when: {workload.product: sql-server, cluster.service: {present: true}}, tries: {workload.topology: [availability-group, failover-cluster-instance]}}
   - when: {workload.product: sql-server, cluster.service: {present: true}, workload.topology: {is_not: availability-group}}
     sets: {workload.possible_owners: $nodes}
