@@ -50,13 +50,6 @@ parts:
     rules:
       - {uses: several-subnets, provided: the vendor of the system supports the sites}
 
-  - of: failover-cluster-instances.same-updates
-    rules:
-      - uses: different-patch-levels
-        caps: requirement-not-met
-        failed: The nodes of the instance have different updates.
-        fix: Finish the update on every node.
-
   - of: failover-cluster-instances.same-windows
     rules:
       - uses: windows-and-linux-nodes

@@ -95,7 +95,7 @@ parts:
         failed: The partners of the mirroring differ in their edition.
         fix: Use one release and edition on both.
       - id: different-releases
-        uses: [different-mirroring-releases, database-mirroring]
+        uses: [different-sql-releases, database-mirroring]
         caps: requirement-not-met
         failed: The partners of the mirroring differ in their release.
         fix: Use one release and edition on both.
@@ -105,7 +105,7 @@ parts:
         failed: A database in simple or bulk-logged recovery cannot be mirrored.
         fix: Change the database, or use a failover cluster instance.
       - id: system-databases
-        uses: [system-databases, database-mirroring]
+        uses: [mirrored-system-databases, database-mirroring]
         caps: not-supported
         failed: A system database cannot be mirrored.
         fix: Use a failover cluster instance.

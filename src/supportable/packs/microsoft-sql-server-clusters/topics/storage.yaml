@@ -44,10 +44,6 @@ parts:
         caps: not-supported
         failed: Database files cannot lie on an administrative share.
         fix: Name an ordinary share by its UNC path.
-      - uses: loopback-paths
-        caps: not-supported
-        failed: Database files cannot lie on a loopback path.
-        fix: Name a share of another machine by its UNC path.
       - id: filestream
         uses: [filestream, smb-storage]
         caps: not-supported

@@ -69,8 +69,6 @@ topics:
     name: the distribution database in an availability group
     phrases: ["[replication] distribution <database>"]
     unless: ["(basic|standard|merge|peer|local|same|contained|existing)"]
-  database-snapshots: {name: database snapshots}
-  change-tracking: {name: change tracking, phrases: [change tracking]}
   contained-databases: {name: contained databases, phrases: ["contained <database> [authentication]"]}
   full-text-search: {name: full-text search, phrases: ["full-text [(search|index)]"]}
   service-broker: {name: Service Broker, phrases: [service broker]}

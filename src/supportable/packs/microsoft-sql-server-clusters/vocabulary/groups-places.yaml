@@ -74,4 +74,3 @@ phrases:
     when: {workload.topology: failover-cluster-instance, nodes.cloud: azure}
     uses: availability-zones
   - {say: ["(smb|samba) <share>"], when: {nodes.os.release: {family: [rhel, sles, ubuntu]}}, unless: [<not-for-databases>], uses: smb-storage}
-  - {say: ["<database> snapshot"], uses: database-snapshots}

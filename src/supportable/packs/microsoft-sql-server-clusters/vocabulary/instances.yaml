@@ -112,11 +112,11 @@ phrases:
     differ: {nodes.domain: [one domain, another domain]}
   - say: [<subnets>, "one (ip [address]|address) (per|(in|for) each) subnet"]
     uses: several-subnets
-    when: {workload.topology: {is_not: availability-group}}
+    when: {any: [{workload.topology: {is_not: availability-group}}, {cluster.service: pacemaker}]}
     clustered: true
     also: ["(subnet|or dependency|registerallprovidersip|hostrecordttl|multisubnetfailover|vlan|own (ip [address]|address))"]
   - {say: ["<no> (stretch|span|layer 2|l2) (vlan|subnet|network)"], near: [subnet], sets: {}}
-  - say: ["<different> (cu|sp|service pack|cumulative update|patch|build) [(level|version|number)]", "<node> ~ cu {number} ... (other|<node>) ~ cu {number}"]
+  - say: ["<different> (cu|sp|service pack|cumulative update|patch|build) [(level|version|number)]"]
     uses: different-patch-levels
     when: {workload.topology: {is_not: availability-group}}
     clustered: true

@@ -19,17 +19,21 @@ topics:
   log-shipping-from-service-pack: {name: service pack of the primary of log shipping, kind: integer}
   replication-with: {name: transactional replication with, like: workload.release}
   mirroring-with: {name: database mirroring with another release, like: workload.release}
-  different-mirroring-releases:
-    name: mirroring partners with different releases
-    phrases: ["<different> {=[sql [server]]} (version|release)"]
-    when: {uses.database-mirroring: true, workload.topology: none}
   system-database-restore:
     name: restoring system databases on another release
     phrases: ["(system <database>|(master|model) [<database>]|msdb)"]
     near: [restore, "{=<release> ... <release>}"]
     unless: [key]
+  mirrored-system-databases:
+    name: mirroring a system database
+    phrases: ["(system <database>|(master|model) <database>|msdb)"]
+    when: {uses.database-mirroring: true, workload.topology: none}
 
 phrases:
+  - {say: ["<different> {=[sql [server]]} (version|release)"], when: {uses.database-mirroring: true, workload.topology: none}, uses: different-sql-releases}
+  - say: ["(simple|bulk-logged) (recovery [model]|mode)", "recovery model [set] ~ (simple|bulk-logged)"]
+    when: {uses.database-mirroring: true, workload.topology: none}
+    uses: simple-recovery
   - say: ["<different> editions!", "standard [edition] (and|with) enterprise [edition]", "enterprise [edition] (and|with) standard [edition]"]
     when: {uses.database-mirroring: true, workload.topology: none}
     near: ["(between|<different>)"]

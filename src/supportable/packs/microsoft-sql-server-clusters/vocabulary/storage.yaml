@@ -46,10 +46,6 @@ topics:
     name: database files on an administrative share
     phrases: ["(admin|administrative) share"]
     unless: [backup]
-  loopback-paths:
-    name: database files at a loopback path
-    phrases: ["loopback [unc] (path|share)"]
-    unless: [backup]
   nfs-version:
     name: version of NFS
     kind: version
