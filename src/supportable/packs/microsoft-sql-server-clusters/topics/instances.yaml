@@ -35,7 +35,6 @@ parts:
 
   - of: before-installing-failover-clustering.addresses
     rules:
-      - {uses: several-subnets}
       - uses: mixed-address-dependencies
         caps: not-supported
         failed: An instance over several subnets mixes AND and OR dependencies of its addresses.
@@ -45,6 +44,10 @@ parts:
         caps: not-supported
         failed: An instance over several subnets has two addresses in one of them.
         fix: Keep one address for each subnet.
+
+  - of: failover-cluster-instances.disaster-recovery
+    rules:
+      - {uses: several-subnets}
 
   - of: sql-linux-subnets.several
     rules:

@@ -115,6 +115,7 @@ phrases:
     when: {any: [{workload.topology: {is_not: availability-group}}, {cluster.service: pacemaker}]}
     clustered: true
     also: ["(subnet|or dependency|registerallprovidersip|hostrecordttl|multisubnetfailover|vlan|own (ip [address]|address))"]
+  - {say: [<subnets>], when: {workload.topology: availability-group, cluster.service: {is_not: pacemaker}}, sets: {}, also: ["(subnet|registerallprovidersip|hostrecordttl|multisubnetfailover|vlan)"]}
   - {say: ["<no> (stretch|span|layer 2|l2) (vlan|subnet|network)"], near: [subnet], sets: {}}
   - say: ["<different> (cu|sp|service pack|cumulative update|patch|build) [(level|version|number)]"]
     uses: different-patch-levels

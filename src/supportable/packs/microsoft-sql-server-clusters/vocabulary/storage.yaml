@@ -52,10 +52,6 @@ topics:
     phrases: ["nfs [(v|version|vers)] {version}", "(nfsv|nfsvers|vers) {version}"]
     when: {nodes.os.release: {family: [rhel, sles, ubuntu]}}
     also: [<files>]
-  ntfs:
-    name: NTFS
-    phrases: ["ntfs {!(compress|compression)}"]
-    also: [<files>, "[{number} (k|kb)] (allocation unit|block) [size]"]
   unlisted-file-system:
     name: database files on Btrfs, ZFS, ext2, ext3 or FAT
     phrases: ["(btrfs|zfs|ext (2|3)|fat (16|32)|exfat)"]
@@ -74,6 +70,7 @@ phrases:
   - {say: ["<no> shared (storage|disk)"], uses: local-disks, when: {workload.topology: failover-cluster-instance}, unless: [<replicating>, "(smb|sofs|s2d|storage spaces direct)"]}
   - {say: ["{number} (k|kb) [(native|physical)] sector [size]", "sector size ~ {number} (k|kb)", "{number} (kn|k native)"], sets: {uses.sector-size-bytes: $1 * 1024}, also: ["(nvme|ssd)"]}
   - {say: ["512 (e|n)"], sets: {uses.sector-size-bytes: 512}}
+  - {say: ["ntfs {!(compress|compression)}"], uses: ntfs, also: [<files>, "[{number} (k|kb)] (allocation unit|block) [size]"]}
   - {say: [refs], uses: refs, also: [<files>, "[{number} (k|kb)] (allocation unit|block) [size]"]}
   - {say: [xfs], sets: {workload.file_system: xfs}, also: [<files>, var opt mssql]}
   - {say: [ext 4], sets: {workload.file_system: ext4}, also: [<files>, var opt mssql]}
