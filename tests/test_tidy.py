@@ -75,6 +75,7 @@ OUTER = {
     "facts": "vocabulary",
     "files": "archive postgresql processes save",
     "fleet": "judging on_spark over_time plan",
+    "language": "words",
     "pages": "html",
     "plan": "apply make maxsat",
     "policy": "cache cache_files load pack_copies pack_files pack_revisions pack_writing packs parse_vocabulary question updates "

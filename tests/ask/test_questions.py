@@ -8,22 +8,44 @@ from pathlib import Path
 import pytest
 import yaml
 
-from supportable import Advisor
+from supportable import Advisor, read_files
 
 HERE = Path(__file__).parent
-QUESTIONS = [one for path in sorted(HERE.glob("questions*.yaml")) for one in yaml.load(path.read_bytes(), yaml.CSafeLoader)]
+FILES = {path.name: yaml.load(path.read_bytes(), yaml.CSafeLoader) for path in sorted(HERE.glob("questions*.yaml"))}
 ANSWERS = (HERE.parent / "released" / "6a6ff35" / "answers.tsv").read_text("utf-8").splitlines()
-RELEASED = {row["question"]: row["status"] for row in csv.DictReader(ANSWERS, delimiter="\t", quoting=csv.QUOTE_NONE)}
+RELEASED = {row["question"]: row for row in csv.DictReader(ANSWERS, delimiter="\t", quoting=csv.QUOTE_NONE)}
+CHANGED = yaml.safe_load((HERE / "changed.yaml").read_bytes())
 DAY = "2026-12-18"
 ADVISOR = Advisor()
 STATUS = {"yes": {"supported"}, "no": {"not-supported", "limited"}, "open": {"open", "not-covered"}}
 
 
-@pytest.mark.parametrize("case", QUESTIONS, ids=[one["ask"] for one in QUESTIONS])
-def test_a_typed_question_is_answered_as_the_document_does(case):
-    """Yes is yes, no is no, and what no document says is neither; a yes or no that the released version gave keeps its very status."""
-    answer = ADVISOR.ask(case["ask"], as_of=DAY, known=DAY).answer
+def faults_of(case):
+    question, released = case["ask"], RELEASED.get(case["ask"])
+    advice = ADVISOR.ask(question, as_of=DAY, known=DAY)
+    answer = advice.answer
+    if answer.status not in STATUS[case["is"]] | (STATUS["open"] if case.get("missed") or question in CHANGED else set()):
+        yield f"is {answer.status}: {answer.headline}"
+    if released and released["status"] not in STATUS["open"] and (answer.status != released["status"]) != (question in CHANGED):
+        yield f"is {answer.status}, was {released['status']}, and {'is' if question in CHANGED else 'is not'} in changed.yaml"
+    shown = [*(finding.rule for finding in answer.findings), *(rule.clause for rule in answer.passages)]
+    if question in CHANGED and CHANGED[question] not in list(dict.fromkeys(shown))[:3]:
+        yield f"does not show {CHANGED[question]} among {shown[:3]}"
+    if (answer.kind, answer.about) == ("verdict", "system"):
+        kept = read_files({"kept.yaml": advice.deployment_file().encode()})
+        checked = ADVISOR.check(kept, as_of=advice.judgement.as_of, known=DAY).answer
+        if checked.status != answer.status:
+            yield f"is {answer.status}, and its file is {checked.status}: {checked.headline}"
 
-    assert answer.status in STATUS["open" if case.get("missed") else case["is"]], (answer.headline, case["by"])
-    if RELEASED.get(case["ask"]) in STATUS["yes"] | STATUS["no"]:
-        assert answer.status == RELEASED[case["ask"]]
+
+@pytest.mark.parametrize("file", FILES)
+def test_a_typed_question_is_answered_as_the_document_does_and_as_check_does(file):
+    """Yes is yes and no is no, with the released version's status or else the deciding rule in sight; the kept file has the same status."""
+    assert [f"{case['ask']!r} {fault}" for case in FILES[file] for fault in faults_of(case)] == []
+
+
+def test_few_questions_have_another_status_than_in_the_released_version():
+    """At most one in twenty."""
+    decided = [question for question, row in RELEASED.items() if row["status"] not in STATUS["open"]]
+
+    assert set(CHANGED) <= set(decided) and len(CHANGED) <= len(decided) / 20

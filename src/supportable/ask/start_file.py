@@ -24,7 +24,7 @@ from supportable.policy.defaults import fewest_nodes
 from supportable.verdict.judge import Judgement
 
 HEAD = """\
-# What is not written is unknown; `none` says that it is not there. Write names as you know them: `os: RHEL 9.4`.
+# What is not written is unknown; `none` says that it is not there. Write names and releases as you know them.
 # Take the `#` away from what you can answer, then: supportable check {file}
 """
 WIDTH = 34

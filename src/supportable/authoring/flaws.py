@@ -28,6 +28,7 @@ KINDS = {
     "dead end": "a supported deployment with these facts has nowhere to go when its support ends",
     "no words for a failure": "a requirement lacks `failed` or `fix`: people read the rule where they should read what is the matter",
     "topic rule without examples": "a rule about a topic, or its group, lacks the examples that test it",
+    "phrase example fails": "an example question of a phrase is not read as the phrase says",
     "topic without a rule": "a vocabulary defines a topic that no rule of any pack reads",
     "release not covered": "a document speaks of some releases of a product, and not of one that is in support",
     "release in no table": "the tables on a subject name some releases of a product, and not one that is in support",

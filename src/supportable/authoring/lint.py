@@ -17,6 +17,7 @@ from supportable.authoring.flaws import NOTE, Flaw
 from supportable.authoring.flaws_report import Checked, Compared, Ending
 from supportable.authoring.left_behind import left_behind
 from supportable.authoring.packs import named_folders, run_examples
+from supportable.authoring.phrase_flaws import phrase_flaws
 from supportable.authoring.scaffold import to_do
 from supportable.authoring.table_flaws import table_flaws
 from supportable.authoring.topic_flaws import missing_examples, unread_flaw, unread_topics, with_tested_topics
@@ -104,6 +105,7 @@ def _checked(pack: Pack, folder: Path) -> Checked:
     left = tuple(to_do(pack, load_work_lists(folder)))
     flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(with_tested_topics(pack)).flaws]
     flaws += [*_wordless(pack), *missing_examples(pack), *default_flaws(folder.absolute().name, defaults())]
+    flaws += phrase_flaws(folder.absolute().name)
     # What leads to a tier may be among the sentences that nobody has come to yet.
     flaws = [one._replace(severity=NOTE) if left and one.kind == "no clause leads there" else one for one in flaws]
     return Checked(

@@ -15,6 +15,7 @@ from supportable.facts.conditions import OPERATORS
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.policy.clauses import CASE_CONDITIONS, CONFIDENCES, KINDS, MODALITIES, PARTIES, STANCES, Level
 from supportable.policy.parse_fields import FIELD_KINDS
+from supportable.policy.parse_phrases import KEYS as PHRASE_KEYS
 
 Schema = dict[str, Any]
 
@@ -60,7 +61,10 @@ def deployment_schema() -> Schema:
 def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
     in_vocabulary = {
-        "anyOf": [{"required": [key]} for key in ("issuer", "fields", "values", "topics", *TABLE_SCHEMAS, "synonyms", "platforms", "order")]
+        "anyOf": [
+            {"required": [key]}
+            for key in ("issuer", "fields", "values", "topics", *TABLE_SCHEMAS, "synonyms", "platforms", "order", *PHRASE_KEYS, "terms")
+        ]
     }
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     rest = {"if": {"required": ["parts"]}, "then": _topic_rules(), "else": rest}
@@ -252,7 +256,10 @@ def _vocabulary() -> Schema:
     field |= dict.fromkeys(("none_is", "defaulted", "feature"), _SCALAR)
     return _object(
         {
-            "topics": {"type": "object", "additionalProperties": {"type": "object", "required": ["name"]}},
+            "topics": _mapping(_object(dict.fromkeys(PHRASE_KEYS["topics"], True), ("name",))),
+            **{key: _list(_object(dict.fromkeys(PHRASE_KEYS[key], True))) for key in ("phrases", "implied", "pairs")},
+            "terms": _mapping(_WORD),
+            "context": {"type": "object"},
             "issuer": _object(named, ("name",)),
             "fields": {"type": "object", "additionalProperties": _object(field, ("kind", "meaning"))},
             "values": {"type": "object", "additionalProperties": _list({"anyOf": [value, series]})},

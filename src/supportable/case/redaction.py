@@ -18,6 +18,7 @@ from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, redacted, values_of
 from supportable.facts.fact import Fact, Known, Source, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
+from supportable.language.words import word_list
 from supportable.policy.clauses import Clause, fields_read
 
 Rules = Sequence[tuple[Clause, tuple[Matrix, ...]]]
@@ -64,20 +65,6 @@ _DISPLAYED = re.compile(r"""(?:"[^"\n]*"|(?<!\w)[A-Z]\w*(?:[ ][A-Z][\w.]*){0,3})
 _PRIVATE = re.compile(r"(?<![\w.])(?:10(?:\.\d{1,3}){3}|(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))(?:\.\d{1,3}){2})(?!\w|\.\d)")
 _ADDRESS = re.compile(r"[\d.:]+")
 _DISAGREEING = re.compile(r"`([^`]*)` in ")
-_FILE_ENDINGS = frozenset(
-    re.findall(
-        r"\S+",
-        "7z bak blg bz2 cf cfg clixml conf csv dat dll dmp docx dump edb err etl evt evtx exe gz hlf htm html ini json log md msg msi old"
-        " out pcap pdf pkl png ps1 py rar reg rtf sh svg sys tar tgz tmp trace ts tsv txt xls xlsx xml xz yaml yml zip zst",
-    )
-)
-_PLAIN_LABELS = frozenset(
-    re.findall(
-        r"\S+",
-        "com net org gov edu int info local internal intranet lan corp example test invalid localhost domain home mail exchange mailbox"
-        " cluster node server site prod production dev stage staging office root www ads forest",
-    )
-)
 
 
 def without_secrets(text: str) -> str:
@@ -110,7 +97,7 @@ def names_of(deployments: Sequence[Deployment], texts: Iterable[str], recipient:
     for kind, name, group in list(found.values()):
         if kind == "domain":
             for label in name.split(".")[: -1 if "." in name else None]:
-                if len(label) > 2 and label.casefold() not in _PLAIN_LABELS:
+                if len(label) > 2 and label.casefold() not in word_list("host_labels"):
                     found.setdefault(label.casefold(), ("domain", label, group))
     for text in every:
         for address in _PRIVATE.findall(text):
@@ -183,7 +170,7 @@ def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
         assert pattern is not None
         for found in pattern.finditer(text):
             labels = found[found.lastindex or 0].lstrip(".").split(".")
-            while labels and (labels[-1].casefold() in _FILE_ENDINGS or labels[-1].isdigit()):
+            while labels and (labels[-1].casefold() in word_list("file_endings") or labels[-1].isdigit()):
                 labels.pop()
             if labels:
                 yield ".".join(labels)

@@ -21,7 +21,7 @@ from supportable.policy.phrases import AMOUNTS, COUNTS, CUES, KEEPS, Formula, In
 
 _CONTEXT = ("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not")
 _OF_WORDS = (*_CONTEXT, "implies", "denied", "differ", "cue", "weak")
-_KEYS = {
+KEYS = {
     "topics": ("name", "kind", "like", "phrases", *_OF_WORDS),
     "phrases": ("say", *_OF_WORDS, "reads_as", "release_of", "unknown"),
     "implied": (*_CONTEXT, "because", "provided", "tries", "alone"),
@@ -94,14 +94,14 @@ class _Reader:
 
     def phrase(self, entry: Table, kind: str) -> Phrase:
         problems = self.problems
-        known_keys(entry, _KEYS[kind], problems)
+        known_keys(entry, KEYS[kind], problems)
         when, sets = parse_scope(entry, "when", problems), self._settings(entry, "sets")
         used = _used(parse_topics(entry.get("uses"), problems), sets)
         if kind == "implied" and (sets or used):
             text_of(entry, "because", problems)
         reads_as = optional_text(entry, "reads_as") or ""
         return Phrase(
-            place=str(entry.place),
+            place=entry.place,
             say=tuple(self._templates(entry.get("phrases" if kind == "topics" else "say"))),
             when=when if self.context == ALWAYS else All((self.context, when)),
             near=tuple(self._templates(entry.get("near"))),

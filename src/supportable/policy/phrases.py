@@ -5,6 +5,7 @@ from __future__ import annotations
 from _pickle import loads  # the same function as in `pickle`, which is slower to import
 from collections.abc import Collection, Mapping
 
+from supportable.errors import Place
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.scopes import ALWAYS
@@ -46,7 +47,7 @@ Settings = tuple[tuple[str, Setting], ...]
 class Phrase(NamedTuple):
     """One entry of `phrases`, `implied` or `pairs`, or the words of a topic; `docs/phrases.md` has the meaning of each key."""
 
-    place: str
+    place: Place
     say: tuple[Template, ...] = ()
     when: Condition = ALWAYS
     near: tuple[Template, ...] = ()

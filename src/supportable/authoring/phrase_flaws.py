@@ -1,0 +1,38 @@
+"""Runs the example questions of a pack's phrases: `matches` must state what the phrase states, and `not` must not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from supportable.ask.context import Context
+from supportable.ask.normalising import named_in, text_of
+from supportable.ask.reading import parse, stated_facts
+from supportable.authoring.flaws import ERROR, Flaw
+from supportable.policy.phrases import COUNTS, Phrase, phrases_for
+
+
+def phrase_flaws(folder: str) -> Iterator[Flaw]:
+    """Yield each example that is read otherwise than the phrase in this pack folder says."""
+    every = (phrase for key in ("phrases", "implied", "pairs") for phrase in phrases_for(key))
+    for phrase in (phrase for phrase in every if phrase.place.file.startswith(f"{folder}/")):
+        for question, wanted in (*((text, True) for text in phrase.matches), *((text, False) for text in phrase.does_not_match)):
+            if _counts_in(phrase, question) != wanted:
+                yield Flaw(
+                    severity=ERROR,
+                    kind="phrase example fails",
+                    message=f"the phrase {'does not count' if wanted else 'counts'} in `{question}`",
+                    hint='see how it is read: supportable ask "..." --full',
+                    place=phrase.place,
+                    clauses=(),
+                )
+
+
+def _counts_in(phrase: Phrase, question: str) -> bool:
+    fields = {field for field, _ in (*(phrase.sets or ()), *phrase.differ) if field not in COUNTS} | set(phrase.other.values())
+    if not fields:
+        text = text_of(question)
+        context = Context(text, named_in(text), clustered=phrase.clustered is not False)
+        return bool(context.matches(phrase)) if phrase.say else context.allows(phrase)
+    stated = stated_facts(parse(question).deployment)
+    # `without X` is no use of X, unless that is what the phrase says.
+    return any(field in stated and (stated[field] is not False or (field, False) in (phrase.sets or ())) for field in fields)
