@@ -1,9 +1,12 @@
 # What questions about Pacemaker leave unsaid.
 implied:
   - {clustered: true, when: {nodes.os.release: {family: [rhel, sles]}}, sets: {cluster.service: pacemaker}, because: a cluster on RHEL or SLES}
-  - {near: [red hat], tries: {nodes.os.release: rhel}}
-  - {near: ["(suse|sle)"], tries: {nodes.os.release: sles}}
+  - {near: ["(red-hat|{=(leapp|resilient storage|e4s)})"], tries: {nodes.os.release: rhel}}
+  - {near: ["(suse|sle|{=(crmsh|hawk|yast|zypper|ltss)})"], tries: {nodes.os.release: sles}}
   - when: {any: [{cluster.service: pacemaker}, {workload.product: [sap-hana, sap-s4hana, sap-netweaver]}]}
     unless: ["(rocky|alma|almalinux|centos|debian|fedora|opensuse|amazon linux|aix|solaris|freebsd)"]
     tries: {nodes.os.release: [rhel, sles]}
   - {when: {nodes.os.release: {family: [rhel, sles, ubuntu]}, nodes.virtual: true}, tries: {nodes.hypervisor: [vmware, kvm]}}
+  - {when: {any: [{cluster.sbd: true}, {cluster.no_quorum_policy: {present: true}}, {cluster.startup_fencing: {present: true}}]}, sets: {cluster.service: pacemaker}, because: a part of Pacemaker}
+  - {when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, cluster.round_trip_ms: {above: 300}}, sets: {cluster.geographically_dispersed: true}, because: so long a round trip}
+  - {when: {nodes.hypervisor: z-vm}, sets: {nodes.os.architecture: s390x}, because: z/VM}

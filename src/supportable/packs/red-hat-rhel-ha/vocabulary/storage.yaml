@@ -1,0 +1,126 @@
+# Words about the storage of clusters on RHEL and SLES.
+
+context: {cluster.service: [none, pacemaker, red-hat-cluster-suite], workload.topology: {is_not: real-application-clusters}}
+
+terms:
+  gfs: "gfs [2] [file-system]"
+  mounted: "(mount|read-write|share|volume|simultaneously|concurrent|concurrently)"
+  samba: "(samba|cifs|smb)"
+  exported: "[(export|share)] [(via|over|by|with|through|as)]"
+  on-all: "(active active|(both|all|several|multiple) nodes!|simultaneously|same time)"
+  leaving: "(migrate|migration|from|replace|instead)"
+
+topics:
+  gfs2:
+    name: GFS2
+    phrases: [<gfs>]
+    sets: {cluster.resilient_storage: true}
+    denied: {cluster.resilient_storage: false}
+    also: [<mounted>]
+  cluster-lvm:
+    name: shared LVM volumes
+    phrases: ["[(ha|shared!|cluster|clustered!)] lvm [volume [group]]"]
+    unless: [snapshot]
+    when: {cluster.service: pacemaker, workload.product: {is_not: sql-server}}
+    also: ["(logical|volume|group|exclusive|exclusively|activate|activation|san|lun|[application] data)"]
+  lvm-activate:
+    name: the resource agent LVM-activate
+    phrases: ["lvm-activate [resource] [agent]"]
+    implies: {cluster.service: pacemaker}
+  lvmlockd:
+    name: lvmlockd
+    phrases: [lvmlockd]
+    sets: {cluster.resilient_storage: true}
+  clvmd:
+    name: clvmd
+    phrases: ["(clvm|clvmd)"]
+    unless: [<leaving>]
+    when: {nodes.os.release: [rhel-8, rhel-9, sles-15]}
+    sets: {cluster.resilient_storage: true}
+  sanlock:
+    name: sanlock
+    phrases: [sanlock]
+    unless: [<leaving>]
+    when: {cluster.service: pacemaker}
+  filesystem-resource:
+    name: a file system that the Filesystem resource agent mounts on one node
+    phrases: ["(xfs|ext4) [file-system]", nfs mount, "file-system resource [agent]"]
+    unless: ["(gfs|<on-all>)", "sbd ~ (xfs|ext4)"]
+    when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, workload.product: {is_not: sql-server}}
+  drbd:
+    name: DRBD
+    phrases: [drbd]
+    when: {nodes.os.release: {family: [rhel, sles]}, workload.product: {is_not: sap-hana}}
+    implies: {cluster.service: pacemaker}
+    also: ["(replicate|replication|mirror|data)"]
+  cluster-without-shared-disks:
+    name: a cluster without shared disks
+    phrases: ["<no> shared! (storage|disk)"]
+    when: {cluster.service: pacemaker}
+  gfs2-by-nfs:
+    name: exporting GFS2 by NFS
+    phrases: ["<exported> nfs [(export|server)]"]
+    near: [export]
+    when: {cluster.resilient_storage: true, nodes.os.release: {family: rhel}}
+  gfs2-by-nfs-on-several-nodes:
+    name: exporting GFS2 by NFS from several nodes at once
+    phrases: ["active active nfs [(export|server)]", "<exported> nfs [(server|export)] [,] [(from|on)] <on-all>"]
+    when: {cluster.resilient_storage: true, nodes.os.release: {family: rhel}}
+    also: [export]
+  gfs2-by-samba:
+    name: exporting GFS2 by Samba
+    phrases: ["<exported> <samba> [export]"]
+    near: [export]
+    unless: ["(ctdb|active active)"]
+    when: {cluster.resilient_storage: true, nodes.os.release: {family: rhel}}
+  ctdb:
+    name: Samba clustered with CTDB
+    phrases: ["[active active] (<samba>|ctdb)"]
+    near: [ctdb]
+    when: {any: [{cluster.resilient_storage: true}, {nodes.os.release: {family: sles}}]}
+    implies: {cluster.service: pacemaker}
+    also: [export]
+  gfs2-outside-the-cluster:
+    name: mounting GFS2 outside its cluster
+    phrases: ["(from|by|between|on|in) (<several>|different|separate) [(different|separate)] {names} clusters!", "outside [of] cluster", "non-cluster <machine>"]
+    near: ["{=gfs}", "(mount|share)"]
+    unless: ["(nfs|qnetd|q-device|quorum|snapshot)"]
+    also: [same]
+    matches: [Can a host outside the cluster mount our GFS2 on RHEL 9?]
+  gfs2-in-fstab:
+    name: mounting GFS2 from /etc/fstab
+    phrases: ["[etc] fstab"]
+    near: ["{=gfs}"]
+    unless: [file-system resource]
+  gfs2-as-resource:
+    name: mounting GFS2 by a Filesystem resource
+    phrases: ["file-system resource [agent]"]
+    near: ["{=gfs}"]
+  gfs2-size-gb:
+    name: size of a GFS2 file system in GB
+    kind: integer
+    phrases: ["{gb}"]
+    near: ["{=gfs}"]
+    unless: [<ram>]
+
+phrases:
+  - {say: ["(dlm|cmirror|clvmd|resilient storage [add-on])"], sets: {cluster.resilient_storage: true}}
+  - say: ["(dr|disaster recovery) [(site|cluster|node)]"]
+    near: ["{=(gfs|dlm|resilient)}", "{=(single|one) <node>}"]
+    sets: {cluster.disaster_recovery_site: true}
+    also: ["(mount|copy|replica|replicate|backup|secondary)"]
+  # SUSE speaks of a SAN; Red Hat only for SBD, and VMware for raw device mappings.
+  - say: ["(iscsi|fc|fcoe|fiber-channel) [san] [(lun|storage|array|disk|volume|target)]", "san [(lun|storage|array|disk|volume)]", lun]
+    unless: ["(in-guest|initiator|boot)"]
+    when:
+      cluster.service: pacemaker
+      workload.product: {is_not: sql-server}
+      any: [{nodes.os.release: {family: sles}}, {cluster.sbd: true}, {cluster.shared_storage: rdm-physical}]
+    uses: san
+
+implied:
+  - near: ["{=(single|one) <node>}"]
+    unless: ["(dr|disaster|backup|secondary site)"]
+    when: {cluster.resilient_storage: true, nodes.os.release: {family: rhel}}
+    sets: {cluster.disaster_recovery_site: false}
+    because: no disaster recovery named

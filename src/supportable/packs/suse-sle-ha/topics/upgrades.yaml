@@ -1,0 +1,72 @@
+# Upgrades and updates.
+parts:
+  - of: doc-sleha-upgrade.skipping
+    rules:
+      - uses: os-upgrade-from-service-pack
+        id: up-to-two
+        unless_uses: os-upgrade-from
+        applies:
+          any:
+            - {all: [{uses.os-upgrade-from-service-pack: 0}, {some: {nodes: {nodes.os.service_pack: [1, 2, 3]}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 1}, {some: {nodes: {nodes.os.service_pack: [2, 3, 4]}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 2}, {some: {nodes: {nodes.os.service_pack: [3, 4, 5]}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 3}, {some: {nodes: {nodes.os.service_pack: [4, 5, 6]}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 4}, {some: {nodes: {nodes.os.service_pack: [5, 6, 7]}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 5}, {some: {nodes: {nodes.os.service_pack: [6, 7]}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 6}, {some: {nodes: {nodes.os.service_pack: [7]}}}]}
+        provided: the old service pack is still supported
+      - uses: os-upgrade-from-service-pack
+        id: more-than-two
+        unless_uses: os-upgrade-from
+        applies:
+          any:
+            - {all: [{uses.os-upgrade-from-service-pack: 0}, {some: {nodes: {nodes.os.service_pack: {at_least: 4}}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 1}, {some: {nodes: {nodes.os.service_pack: {at_least: 5}}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 2}, {some: {nodes: {nodes.os.service_pack: {at_least: 6}}}}]}
+            - {all: [{uses.os-upgrade-from-service-pack: 3}, {some: {nodes: {nodes.os.service_pack: {at_least: 7}}}}]}
+        caps: not-supported
+        failed: The upgrade skips more than two service packs.
+        fix: Upgrade in several steps.
+      - uses: skipped-service-packs
+        id: few-skipped
+        applies: {uses.skipped-service-packs: {at_most: 2}}
+        provided: the old service pack is still supported
+      - uses: skipped-service-packs
+        id: many-skipped
+        applies: {uses.skipped-service-packs: {above: 2}}
+        caps: not-supported
+        failed: The upgrade skips more than two service packs.
+        fix: Upgrade in several steps.
+  - of: doc-sleha-upgrade.offline
+    rules:
+      - uses: os-upgrade-from
+        applies: {uses.os-upgrade-from: sles-12, uses.os-upgrade-from-service-pack: [none, 5]}
+        provided: the whole cluster is stopped and SLES has this upgrade path
+  - of: sle-16-upgrade.from-15-sp7
+    rules:
+      - uses: os-upgrade-from
+        id: from-sp7
+        applies: {uses.os-upgrade-from: sles-15, uses.os-upgrade-from-service-pack: 7}
+        provided: the whole cluster is stopped
+      - uses: os-upgrade-from
+        id: from-earlier
+        applies: {any: [{uses.os-upgrade-from: [sles-11, sles-12]}, {uses.os-upgrade-from: sles-15, uses.os-upgrade-from-service-pack: {below: 7}}]}
+        caps: not-supported
+        failed: The upgrade to SLES 16.0 starts from another release than 15 SP7.
+        fix: Upgrade to 15 SP7 first.
+  - of: doc-sleha-upgrade.no-way-back
+    rules:
+      - uses: os-downgrade-to
+        applies: {all: [{uses.os-downgrade-to: sles-12}, {some: {nodes: {nodes.os.release: sles-15}}}]}
+        caps: not-supported
+        failed: The cluster is taken back from SLE HA 15 to 12.
+        fix: Stay on 15; try the upgrade on a staging cluster first.
+  - of: doc-sleha-upgrade.package-updates
+    rules:
+      - {uses: updating-stopped-nodes, provided: the node is updated only while the cluster is stopped on it}
+      - {uses: maintenance-mode-update, unless_uses: cluster-package-update, provided: the update needs no reboot and touches no package of the cluster}
+      - uses: cluster-package-update
+        applies: {any: [{uses: updating-active-nodes}, {uses: maintenance-mode-update}]}
+        caps: requirement-not-met
+        failed: Packages of the cluster, or the kernel, are updated while the cluster runs on the node.
+        fix: "Stop it on the node first: `crm cluster stop`."
