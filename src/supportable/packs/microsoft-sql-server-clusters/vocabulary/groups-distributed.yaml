@@ -66,6 +66,11 @@ phrases:
     uses: group-across-clusters
 
 pairs:
+  - pair: nodes.os.release
+    near: ["{=<linux-release>}", "{={nodes.os.release=windows}}", "(one|same|single) cluster"]
+    unless: ["(distributed|dh2i|dxenterprise|client|witness)"]
+    keeps: both
+    uses: windows-and-linux-replicas
   - pair: workload.release
     when: {workload.distributed_availability_group: true}
     near: ["{=from {workload.release} ... to}"]

@@ -23,6 +23,10 @@ phrases:
     sets: {workload.configuration_only_replica: false}
     implies: {workload.topology: availability-group}
 
+  - say: ["(domain-independent|(ad|active directory) less)"]
+    when: {workload.topology: availability-group}
+    unless: ["(linux|pacemaker|rhel|sles|ubuntu)"]
+    sets: {cluster.workgroup: true, nodes.domain_role: stand-alone-server}
   - {say: ["cluster type <is> none"], sets: {workload.topology: availability-group, cluster.service: none}}
   - {say: ["cluster type <is> wsfc"], sets: {workload.topology: availability-group, cluster.service: mscs}}
   - say: ["(cluster type|fail-over mode) <is> external"]

@@ -7,6 +7,8 @@ terms:
   all-in-the-end: "(rolling|both|all|then|first {!node}|too|as well|afterwards|finished|during|at time|by one|after|distributed|log-ship|mirror|and (secondary|primary|other) [(replica|node)] (to|,))"
   briefly: "(rolling|during|while|temporary|temporarily|hour|day|tonight|tomorrow)"
   holder: "(node|replica|primary|secondary|other)"
+  sensitivity: "((ci|cs) (as|ai)|bin [2])"
+  collation: "latin 1 general [100] [cp {number}] <sensitivity>"
   of-a-database: "(<database>|column) ... collation"
   standard: "{workload.edition=standard}"
   enterprise: "{workload.edition=enterprise}"
@@ -16,6 +18,7 @@ topics:
   different-sql-releases:
     name: nodes with different releases of SQL Server
     phrases: ["<different> (sql [server] (version|release)|(version|release) of sql [server])"]
+    implies: {cluster.rolling_upgrade: none}
   same-patch-level:
     name: replicas with the same updates
     phrases: ["same (cu|cumulative update|patch|build|version) [level]"]
@@ -36,6 +39,10 @@ topics:
       - "collation (mismatch|differ|(is|are) different|(do|does) not match)"
       - "case sensitive {=...} case insensitive"
       - "case insensitive {=...} case sensitive"
+      - "ci (as|ai) {=... [...]} cs (as|ai)"
+      - "cs (as|ai) {=... [...]} ci (as|ai)"
+      - "sql <collation> {=... (<machine>|<holder>|has|is|use|on|and|with)} <collation>"
+      - "{=(<machine>|<holder>|has|is|use|on|with)} <collation> {=...} sql <collation>"
     when: {workload.topology: availability-group}
     unless: [<of-a-database>]
   standard-and-enterprise-replicas:
@@ -51,23 +58,35 @@ topics:
     matches: ["SQL 2022 AG with the primary on Enterprise and the secondary on Standard"]
 
 phrases:
+  - say: ["[sql] <collation>"]
+    when: {workload.topology: availability-group}
+    near: ["(all|both|same|every)"]
+    unless: ["<sensitivity> ... [...] <sensitivity>", <of-a-database>]
+    uses: same-collation
+    also: [collation]
+  - {say: [<sensitivity>], when: {workload.topology: availability-group}, near: ["{=<sensitivity> ... [...] <sensitivity>}"], unknown: true}
+  - {say: ["upgraded! {=(primary and secondary|secondary and primary|(both|all) (replica|node))}"], unless: ["from {workload.release}", "{workload.release} ... {workload.release}"], sets: {}}
   - say: ["<different> <update> [(level|version|number)]"]
     when: {workload.topology: availability-group}
     uses: different-patch-levels
+    implies: {cluster.rolling_upgrade: none}
   - say:
       - "{=((passive|standby|second|other|one|dr|third) (node|replica)|secondary) ...} ([({number}|few|several)] (cu|update|month) behind|unpatched|older (cu|patch level|build))"
       - "{=(passive|standby|second|other|one|dr) node ...} (not|never) [be] (patched!|updated!)"
     unless: ["(<briefly>|both|all|distributed|latest|current|too)"]
     uses: different-patch-levels
+    implies: {cluster.rolling_upgrade: none}
     matches: [SQL 2022 AG where the secondary is two CUs behind]
   - say: ["upgraded! <one-of-them> {=... to {workload.release}}", "<one-of-them> (was|is|has been|got) upgraded! {=to {workload.release}}"]
     unless: [<all-in-the-end>]
     uses: different-sql-releases
+    implies: {cluster.rolling_upgrade: none}
     matches: [We upgraded only the secondary of our AG to SQL Server 2022]
   - say: ["upgrade <one-of-them> {=... to {workload.release}}"]
     near: ["(leave|keep|stay|only|permanent|permanently|remain)"]
     unless: [<all-in-the-end>]
     uses: different-sql-releases
+    implies: {cluster.rolling_upgrade: none}
   - say: ["(during|while) ~ [rolling] (patching|upgrade|update)", "(temporary|temporarily|for (few|couple of|some) (hour|day))"]
     near: ["(<different> (<update>|sql|version|release)|cu {number} ... cu {number})"]
     unless: [<permanently>]
@@ -93,7 +112,9 @@ pairs:
     also: ["(same|other|existing)"]
   - pair: workload.cumulative_update
     near: [<holder>]
-    unless: ["(from|to) cu", distributed]
+    unless: ["(from|to) cu", distributed, <briefly>]
     keeps: older
     uses: different-patch-levels
+    sets: {cluster.rolling_upgrade: none}
     also: [other]
+  - {pair: workload.cumulative_update, near: [<holder>, <briefly>], unless: ["(from|to) cu", distributed], keeps: older, uses: different-patch-levels, also: [other]}
