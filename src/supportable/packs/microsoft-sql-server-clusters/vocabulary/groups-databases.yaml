@@ -80,12 +80,12 @@ topics:
       - "read-only (secondary [replica]|replica|routing)"
       - "(read-intent|application-intent [read-only]|allow connections (all|read-only))"
       - "(read [only] [access]|query|report|[dbcc] checkdb) <on-secondary>"
-      - "<secondary> for (read [only]|report|query)"
+      - "<secondary> (for|[can] be [used for]) (read [only]|report|query)"
     also: ["(off-load|report|query|read-only|routing|load|select|power bi|analytics)"]
     matches: [Can we run queries against the secondary of a SQL 2022 AG?]
   secondary-backups:
     name: backups on a secondary replica
-    phrases: ["[([transaction] log|copy-only)] [full] back-up <on-secondary>", "<secondary> for [([transaction] log|copy-only)] back-up"]
+    phrases: ["[([transaction] log|copy-only)] [full] back-up <on-secondary>", "<secondary> (for|[can] be [used for]) [([transaction] log|copy-only)] back-up"]
     also: [<jobs>]
   secondary-differential-backups:
     name: differential backups on a secondary replica
@@ -95,9 +95,11 @@ topics:
     also: [<jobs>]
   writable-secondary:
     name: writing to a secondary replica
-    phrases: ["(write|insert) (to|on|into) (<secondary>|(both|all) (replica|node))", "(writable|writeable) <secondary>", multi-master]
+    phrases: ["(write|insert) (to|on|into) (<secondary>|(both|all) (replica|node))", "(writable|writeable) <secondary>", "<secondary> [(can be|be|is)] (writable|writeable|written to)", multi-master]
 
 phrases:
   - {say: ["<different> (hardware|<cpu>|<ram>|specs)"], uses: different-hardware, also: ["(core|<cpu>|<ram>|smaller|weaker|less|fewer)"]}
+  # Plain words elsewhere; beside a secondary replica they may be the point.
+  - {say: ["(reads!|reading!|write|{=be} read)"], near: ["{=secondary}"], unless: ["(readable|off-load)"], unknown: true, weak: true}
   - {say: ["encrypted <database>"], uses: tde}
   - {say: ["dtc support [per db]"], uses: distributed-transactions}

@@ -61,6 +61,7 @@ phrases:
     near: ["(wsfc|same cluster|(auto|automatic) fail-over)", "{=(wsfc|windows)}"]
     unless: ["(distributed|dh2i|dxenterprise|client|instead|rather|like|without)"]
     uses: windows-and-linux-replicas
+    also: [same]
   - say: ["[two] (two|multiple|different|separate) [windows] [fail-over] (clusters!|wsfcs!)", "(in|on) each (cluster|wsfc)"]
     when: {workload.distributed_availability_group: true}
     uses: group-across-clusters
@@ -70,6 +71,7 @@ pairs:
     near: ["{=<linux-release>}", "{={nodes.os.release=windows}}", "(one|same|single) cluster"]
     unless: ["(distributed|dh2i|dxenterprise|client|witness)"]
     keeps: both
+    sets: {workload.distributed_availability_group: false}
     uses: windows-and-linux-replicas
   - pair: workload.release
     when: {workload.distributed_availability_group: true}

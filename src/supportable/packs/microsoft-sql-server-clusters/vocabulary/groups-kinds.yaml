@@ -63,3 +63,8 @@ implied:
     unless: ["(log-ship|mirror|hyper-v|storage)"]
     sets: {workload.topology: availability-group}
     because: secondary replicas
+  - when: {workload.topology: availability-group}
+    near: ["{=(clusters!|wsfcs!|(each|both|either) (cluster|wsfc)|linux|cross-platform|<upgrade>|<different>)}"]
+    unless: [distributed]
+    sets: {workload.distributed_availability_group: false}
+    because: no distributed group named
