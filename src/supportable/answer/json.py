@@ -49,7 +49,7 @@ def _problem(one: Problem) -> dict[str, Any]:
     where = [
         {"file": place.file, "line": place.line} if place.words is None else {"file": None, "words": place.words} for place in one.where
     ]
-    return {**one._asdict(), "where": where}
+    return {**{key: value for key, value in one._asdict().items() if key != "part_of"}, "where": where}
 
 
 def _asked(one: Asked) -> dict[str, Any]:
