@@ -25,6 +25,13 @@ parts:
         applies: {cluster.shared_volumes: true, cluster.storage_spaces_direct: false, some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}}
         provided: you accept redirected I/O where the volume is on a SAN
 
+  - of: cluster-shared-volumes.no-witness
+    rules:
+      - uses: csv-as-witness
+        caps: not-supported
+        failed: A Cluster Shared Volume cannot be the witness disk.
+        fix: Give the witness a small disk of its own.
+
   - of: cluster-shared-volumes.system-drive
     rules:
       - {uses: same-system-drive-letter}

@@ -81,8 +81,8 @@ parts:
             - all:
                 - {uses.capacity-drives-per-node: {at_least: 2}}
                 - any:
-                    - {some: {nodes: {nodes.virtual: true}}}
-                    - {all: [{some: {nodes: {nodes.os.release: azure-local}}}, {not: {uses: cache-drives}}]}
+                    - {every: {nodes: {nodes.virtual: true}}}
+                    - {all: [{every: {nodes: {nodes.os.release: azure-local}}}, {not: {uses: cache-drives}}]}
         caps: not-as-asked
         failed: "A server has too few capacity drives: {uses.capacity-drives-per-node}."
         fix: Give each server at least four; two are enough in virtual machines, and in Azure Local without a cache.

@@ -4,14 +4,14 @@ parts:
     rules:
       - uses: thin-provisioning
         applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.virtual: false}}}
-        requires: {some: {nodes: {any: [{nodes.os.release: {at_least: windows-server-2025}}, {nodes.os.release: azure-local}]}}}
+        requires: {every: {nodes: {any: [{nodes.os.release: {at_least: windows-server-2025}}, {nodes.os.release: azure-local}]}}}
         caps: not-supported
         failed: Storage Spaces Direct has thin provisioning from Windows Server 2025 on.
         fix: Use fixed volumes, or upgrade the nodes.
 
   - of: pool-scaling-in.enough-left
     rules:
-      - {uses: removing-pool-node, applies: {count: {nodes: {at_least: 3}}}, provided: the other servers are enough for the data and its resiliency}
+      - {uses: removing-pool-node, provided: the other servers are enough for the data and its resiliency}
 
   - of: quorum-modes.votes
     rules:
@@ -62,31 +62,23 @@ parts:
   - of: pool-resiliency.fewest-servers
     rules:
       - {uses: two-way-mirror}
-      - {uses: three-way-mirror, provided: the cluster has at least three servers}
-      - id: servers-for-three-way-mirror
-        uses: three-way-mirror
-        applies: {count: {nodes: {at_most: 2}}}
+      - uses: three-way-mirror
+        requires: {count: {nodes: {at_least: 3}}}
         caps: not-supported
         failed: A three-way mirror needs three servers.
         fix: Add a server, or use nested resiliency.
-      - {uses: single-parity, provided: the cluster has at least three servers}
-      - id: servers-for-single-parity
-        uses: single-parity
-        applies: {count: {nodes: {at_most: 2}}}
+      - uses: single-parity
+        requires: {count: {nodes: {at_least: 3}}}
         caps: not-supported
         failed: Single parity needs three servers.
         fix: Add a server, or use nested resiliency.
-      - {uses: dual-parity, provided: the cluster has at least four servers}
-      - id: servers-for-dual-parity
-        uses: dual-parity
-        applies: {count: {nodes: {at_most: 3}}}
+      - uses: dual-parity
+        requires: {count: {nodes: {at_least: 4}}}
         caps: not-supported
         failed: Dual parity needs four servers.
         fix: Add servers, or use a mirror.
-      - {uses: mirror-accelerated-parity, provided: the cluster has at least four servers}
-      - id: servers-for-mirror-accelerated-parity
-        uses: mirror-accelerated-parity
-        applies: {count: {nodes: {at_most: 3}}}
+      - uses: mirror-accelerated-parity
+        requires: {count: {nodes: {at_least: 4}}}
         caps: not-supported
         failed: Mirror-accelerated parity needs four servers.
         fix: Add servers, or use a mirror.

@@ -120,8 +120,17 @@ implied:
     unless: [pool]
     sets: {cluster.storage_spaces_direct: false}
     because: Azure Local with a SAN
-  - when: {nodes.os.release: azure-local, cluster.witness.kind: disk}
-    unless: ["(san|lun|disaggregated)"]
+  - when:
+      nodes.os.release: azure-local
+      any:
+        - {cluster.witness.kind: disk}
+        - {uses.volumes: {present: true}}
+        - {uses.volume-size-gb: {present: true}}
+        - {uses.node-capacity-gb: {present: true}}
+        - {uses.pool-capacity-gb: {present: true}}
+        - {uses.capacity-drives-per-node: {present: true}}
+        - {uses.multipath-io: true}
+    unless: ["(<san>|lun|disaggregated)"]
     sets: {cluster.storage_spaces_direct: true}
     because: no SAN named
   - {when: {nodes.os.release: azure-local, uses.racks: 2}, uses: rack-aware-cluster, because: two racks}

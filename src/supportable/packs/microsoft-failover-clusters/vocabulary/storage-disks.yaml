@@ -5,6 +5,7 @@ context:
     - {not: {workload.product: exchange-server}}
 
 terms:
+  disk-witness: "(disk witness|(witness|quorum) <disk>)"
   csv: "(csv|cluster shared volume)"
   formats: "(format|partition|file-system|style|table)"
   attached: "(attach|present|path|same san|traditional|classic|external|backed|based|fabric|dual|redundant)"
@@ -86,6 +87,12 @@ topics:
     name: mount points on a local disk or the witness disk
     phrases: ["mount-point ~ ((local|system|non-clustered|witness|quorum) (disk|drive)|c [drive])"]
     clustered: true
+  csv-as-witness:
+    name: a Cluster Shared Volume as the witness disk
+    phrases:
+      - "{=<csv>} [(volume|disk)] [also] [be] [used] (as|be) ~ (<disk-witness>|witness|quorum)"
+      - "(<disk-witness>|witness) [also] (on|as|be|become|to|into) ~ {=<csv>}"
+    matches: [Windows Server 2022 cluster with the quorum disk on a CSV]
   vdi: {name: virtual desktops (VDI), phrases: [vdi, virtual desktop], near: ["{=(dedup|dedupe|deduplicate|deduplication)}"]}
 
 phrases:

@@ -43,6 +43,7 @@ phrases:
     sets: {workload.product: file-server}
 
 implied:
+  - {when: {workload.topology: file-server-for-general-use}, sets: {workload.product: file-server}, because: a file server for general use}
   - when: {cluster.storage_spaces_direct: true, workload.topology: {is_not: database-availability-group}}
     sets: {cluster.service: mscs}
     because: Storage Spaces Direct

@@ -89,7 +89,7 @@ topics:
       - "shared (sas|jbod) [(jbod|enclosure)] [enclosure]"
       - "(jbod|enclosure|shelf) ~ [(connected|attached|cabled)] (shared|(to|by|between) (both|all|multiple))"
       - dual-ported
-    unless: [<beside>, <witness>]
+    unless: [<any-san>, <witness>]
     also: ["(to|by|between) (both|all)"]
     matches: [S2D 2022 with one JBOD cabled to both servers]
   different-drive-counts:
@@ -171,3 +171,21 @@ phrases:
     uses: san
     also: [<beside>, out of, attach, connect, present]
     matches: [S2D 2025 next to an FC SAN]
+
+implied:
+  # The rules on drives are those of physical servers, which a question about drives means unless it names others.
+  - when:
+      nodes.hypervisor: none
+      nodes.cloud: none
+      any:
+        - {cluster.san_in_pool: true}
+        - {uses.san: true}
+        - {uses.raid-controller: true}
+        - {uses.shared-drive-enclosures: true}
+        - {uses.multipath-io: true}
+        - {uses.hard-disks-only: true}
+        - {uses.thin-provisioning: true}
+        - {uses.capacity-drives-per-node: {present: true}}
+    sets: {nodes.virtual: false}
+    because: no virtual machines named
+    provided: the machines are physical

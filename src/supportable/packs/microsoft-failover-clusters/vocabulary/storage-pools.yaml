@@ -2,6 +2,7 @@
 context: {any: [{cluster.storage_spaces_direct: true}, {nodes.os.release: azure-local}]}
 
 terms:
+  s2d: "(s2d|storage spaces direct)"
   grow: "[(hot|online)] (extend|expand|grow|resize|enlarge|increase) [size of]"
   gigabit: "(gbe|gbps|gbit [s]|gb s|gig|gigabit|g) [(ethernet|network|nic|link|switch)]"
   room: "(rack|[server] room)"
@@ -24,7 +25,7 @@ topics:
   removing-pool-node:
     name: removing a node from Storage Spaces Direct
     phrases: ["[permanently] (remove|evict) [one] (node|server|host)"]
-    unless: [upgrade]
+    unless: [upgrade, "two (node|server|host)"]
   simultaneous-node-failures:
     name: nodes that may fail at the same time
     kind: integer
@@ -81,6 +82,8 @@ phrases:
   - {say: ["(gigabit|gige) [(ethernet|network|nic|link|switch)]", "<no> 10 <gigabit>"], unless: [management], sets: {uses.storage-network-gbit: 1}}
   - {say: ["<no> rdma [<nic>]"], uses: storage-network-without-rdma, also: [plain, ordinary, tcp, ethernet]}
   - {say: ["(rdma|roce [v 2]|iwarp) [<nic>]"], unless: ["roce ... iwarp", "iwarp ... roce"], uses: rdma}
+  - {say: ["one node {={names} <s2d>}"], sets: {nodes: 1}}
+  - {say: ["inside {=[{number}] {names} <vm>}"], sets: {nodes.virtual: true}}
   - {say: ["(17th|seventeenth) (server|host|machine)"], sets: {nodes.in_the_end: 17}}
   - {say: ["on (same|one|single) host"], when: {cluster.storage_spaces_direct: true, nodes.virtual: true}, sets: {cluster.nodes_share_host: true}}
   # Microsoft counts a campus as one location.
