@@ -15,7 +15,7 @@ from supportable.answer.looks import Memory
 from supportable.answer.make import answer_of
 from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer
 from supportable.answer.unreleased import is_early
-from supportable.answer.whatever import with_fact
+from supportable.answer.whatever import ANY_APPLICATION, PRODUCT, with_fact
 from supportable.ask.combining import REFUSED, of_candidates, of_releases
 from supportable.ask.implied import Candidates
 from supportable.ask.normalising import family_name
@@ -79,6 +79,11 @@ class Engine:
             found = self._over_releases(deployment, RELEASE, releases, candidates)
             return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _is_alike(found, answer) else answer
         waiting = {field for asked in answer.questions for field in asked.fields} if answer.status != SUPPORTED else set()
+        # An application that has rules of its own would have been named.
+        if answer.status == OPEN and PRODUCT in waiting and PRODUCT not in deployment.facts:
+            found = self.meant(with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED), candidates)
+            if found.status in REFUSED:
+                return found
         unknown = (field for field in candidates if field in waiting and not _is_known(field, deployment))
         field = next(unknown, None) if answer.status == OPEN else None
         if field is None:
