@@ -2,10 +2,11 @@
 context: {workload.product: exchange-server}
 
 phrases:
-  - {say: ["{=(to|and|or|with|from|of|on|is|for|can)} (se!|subscription)"], release_of: exchange-server}
+  - {say: ["{=(to|and|or|with|from|of|on|is|for|can|install|add|introduce)} (se!|subscription)"], release_of: exchange-server}
 
 implied:
-  - when: {nodes.os.release: {at_least: windows-server-2025}}
+  # Releases up to 2016 do not run on Windows Server 2025.
+  - when: {nodes.os.release: {at_least: windows-server-2025}, not: {workload.release: {at_most: "2016"}}}
     sets: {nodes.credential_guard: false}
     because: Credential Guard not mentioned
     provided: you switch Credential Guard off (Windows Server 2025 has it on by default)

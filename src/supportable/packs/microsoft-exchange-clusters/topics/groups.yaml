@@ -1,0 +1,138 @@
+# The members, networks and names of a database availability group.
+parts:
+  - of: exchange-dag.kinds-of-members
+    rules:
+      - {uses: physical-and-virtual-nodes, provided: the virtual members meet the rules for virtual machines}
+      - {uses: ip-less-dag, applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}}}
+      - id: ip-less-on-older-windows
+        uses: ip-less-dag
+        applies: {some: {nodes: {nodes.os.release: {at_most: windows-server-2012}}}}
+        caps: not-supported
+        failed: A DAG without an IP address needs Windows Server 2012 R2 or later.
+        fix: Give the DAG an address.
+
+  - of: exchange-dag.no-cluster-manager
+    rules:
+      - uses: [dag-in-cluster-manager, ip-less-dag]
+        caps: not-supported
+        failed: Failover Cluster Manager cannot manage a DAG without an administrative access point.
+        fix: Use the Exchange Management Shell and PowerShell.
+
+  - of: exchange-dag.mailbox-servers
+    rules:
+      - uses: edge-in-dag
+        caps: not-supported
+        failed: Only Mailbox servers can be members of a DAG.
+        fix: Run several Edge Transport servers side by side.
+
+  - of: exchange-dag.third-party-mode
+    rules:
+      - uses: leaving-third-party-replication
+        caps: not-supported
+        failed: Third-party replication mode cannot be switched off.
+        fix: Create a new DAG.
+
+  - of: exchange-manage-dags.one-dag-per-server
+    rules:
+      - uses: several-dags-per-server
+        caps: not-supported
+        failed: A server can belong to only one DAG.
+        fix: Give each DAG servers of its own.
+
+  - of: exchange-manage-dags.same-updates
+    rules:
+      - {uses: same-dag-updates}
+      - {uses: [rolling-dag-update, different-patch-levels], provided: it lasts only while one member after the other is updated}
+      - uses: different-patch-levels
+        unless_uses: [rolling-dag-update]
+        caps: requirement-not-met
+        failed: The members of the DAG have different updates, which is meant only for the time of a rolling update.
+        fix: Bring every member to the same cumulative and security update.
+
+  - of: exchange-manage-dags.pre-staged-name-object
+    rules:
+      - {uses: pre-staged-dag-object}
+      - uses: dag-object-not-pre-staged
+        applies: {some: {nodes: {nodes.os.release: windows-server-2012}}}
+        caps: requirement-not-met
+        failed: On Windows Server 2012 the cluster name object of a DAG has to be pre-staged.
+        fix: Create and disable its computer account before the first member is added.
+
+  - of: exchange-manage-dags.name
+    rules:
+      - uses: dag-name-length
+        requires: {uses.dag-name-length: {at_most: 15}}
+        caps: not-supported
+        failed: The name of a DAG has at most 15 characters.
+        fix: Choose a shorter one.
+      - {uses: duplicate-dag-name, caps: not-supported, failed: Two DAGs of a forest have one name., fix: Choose another.}
+
+  - of: exchange-plan-ha.editions-may-differ
+    rules:
+      - {uses: different-editions}
+
+  - of: exchange-plan-ha.no-special-hardware
+    rules:
+      - {uses: different-hardware}
+
+  - of: exchange-plan-ha.users-in-both-sites
+    rules:
+      - {uses: active-users-in-both-sites, provided: each database is active on one member at a time}
+
+  - of: exchange-plan-ha.no-shared-storage
+    rules:
+      - {uses: dag-without-shared-storage}
+      - uses: dag-cluster-disks
+        requires: {replication.mechanism: third-party-api}
+        caps: not-supported
+        failed: A DAG uses no disks of the cluster, except with the third-party replication API.
+        fix: Give each member disks of its own.
+
+  - of: exchange-plan-ha.networks
+    rules:
+      - {uses: single-nic}
+      - {uses: nic-teaming}
+      - {uses: dag-replication-networks}
+      - uses: uneven-dag-networks
+        caps: requirement-not-met
+        failed: The members have different numbers of networks.
+        fix: Give all of them the same networks.
+
+  - of: exchange-plan-ha.own-subnets
+    rules:
+      - {uses: several-subnets}
+      - uses: shared-dag-subnet
+        caps: requirement-not-met
+        failed: Each network of a DAG needs a subnet of its own.
+        fix: Use one adapter for both, or another subnet for replication.
+      - uses: several-mapi-networks
+        caps: requirement-not-met
+        failed: A DAG has only one MAPI network.
+        fix: Use the other networks for replication.
+
+  - of: exchange-plan-ha.addresses
+    rules:
+      - {uses: dag-static-address}
+
+  - of: exchange-plan-ha.dhcp
+    rules:
+      - {uses: dag-dhcp-address}
+
+  - of: exchange-plan-ha.no-self-assigned-addresses
+    rules:
+      - uses: dag-apipa-address
+        caps: not-supported
+        failed: A network of the DAG has self-assigned addresses.
+        fix: Give its adapters addresses of their own subnet.
+
+  - of: exchange-load-balancing.no-nlb
+    rules:
+      - {uses: dag-load-balancer}
+      - uses: nlb-on-dag-members
+        caps: not-supported
+        failed: Windows Network Load Balancing cannot run on a member of a DAG.
+        fix: Use a load balancer outside the members.
+
+  - of: exchange-load-balancing.round-robin
+    rules:
+      - {uses: dns-round-robin}

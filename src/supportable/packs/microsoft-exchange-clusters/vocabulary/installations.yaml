@@ -1,0 +1,34 @@
+# Words that name a kind of Exchange cluster, and the clusters of Exchange 2007 and earlier.
+terms:
+  stretched: "(geo|geographically dispersed|multi-site|stretched)"
+
+phrases:
+  - say: ["(new|set|add) (databaseavailabilitygroup|databaseavailabilitygroupserver|databaseavailabilitygroupnetwork|mailboxdatabasecopy)"]
+    sets: {workload.product: exchange-server, workload.topology: database-availability-group}
+  - {say: [active active], when: {workload.product: exchange-server, workload.release: ["2000", "2003"]}, sets: {workload.cluster_mode: active-active}}
+  - {say: [active passive], when: {workload.product: exchange-server, workload.release: ["2000", "2003"]}, sets: {workload.cluster_mode: active-passive}}
+  - say: [workgroup, not domain-joined]
+    when: {workload.product: exchange-server, workload.release: ["2000", "2003"]}
+    clustered: true
+    unless: ["(<witness>|client|outlook)"]
+    sets: {nodes.domain_role: stand-alone-server}
+  - say: ["[(2|different|separate)] routed [ip] (subnet|network|link|wan)", "(2|different|separate) [ip] subnets"]
+    when: {workload.product: exchange-server, workload.release: ["2000", "2003"]}
+    near: ["(<site>|city|<stretched>)"]
+    unless: ["(vlan|heartbeat|private)"]
+    sets: {cluster.single_lan: false, cluster.geographically_dispersed: true}
+  - say: ["not [listed] as <stretched> [(cluster|solution)]"]
+    when: {workload.product: exchange-server, workload.release: ["2000", "2003"]}
+    near: ["(catalog|catalogue|hcl)"]
+    sets: {hardware.catalog_listing: cluster-system, cluster.geographically_dispersed: true}
+  - say: ["(2|different|separate) [(different|separate)] (ad|active directory) sites"]
+    when: {workload.topology: single-copy-cluster}
+    unless: ["(standby|scr|user|client)"]
+    differ: {nodes.ad_site: [one site, another site]}
+
+implied:
+  # Both are ways to install Exchange on the cluster service of Windows.
+  - when: {workload.topology: [single-copy-cluster, cluster-continuous-replication]}
+    unless: ["(veritas|vcs|infoscale|lifekeeper|steeleye|sios|expresscluster|neverfail|double-take|polyserve|third)"]
+    sets: {workload.product: exchange-server, cluster.service: mscs}
+    because: a cluster of Exchange

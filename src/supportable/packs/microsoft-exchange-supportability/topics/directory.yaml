@@ -1,0 +1,107 @@
+# Exchange in Active Directory, in the network and behind load balancers.
+parts:
+  - of: exchange-matrix.schema-master-on-2025
+    rules:
+      - uses: schema-master
+        unless_uses: [unpatched-schema-master]
+        provided: that server has the Windows update of November 2025 or a later one
+      - uses: [unpatched-schema-master, schema-master]
+        caps: requirement-not-met
+        failed: A schema master with Windows Server 2025 lacks the update of November 2025.
+        fix: Install that update or a later one before Active Directory is prepared.
+
+  - of: exchange-domain-rename.not-supported
+    rules:
+      - {uses: domain-rename, caps: not-supported, failed: A domain with Exchange cannot be renamed., fix: "Keep its name, or move to a new forest."}
+
+  - of: kb269196.no-move-of-exchange
+    rules:
+      - {uses: changing-domain, caps: not-supported, failed: Exchange cannot move to another domain., fix: Install new servers there.}
+
+  - of: exchange-requirements.no-change-of-domain-role
+    rules:
+      - uses: domain-role-change
+        caps: not-supported
+        failed: A server with Exchange cannot be promoted to a domain controller, or demoted from one.
+        fix: Leave its role as it is, and use another server.
+
+  - of: exchange-setup-domain.mailbox-role
+    rules:
+      - uses: outside-active-directory
+        unless_uses: [edge-transport]
+        caps: not-supported
+        failed: A Mailbox server needs an Active Directory domain.
+        fix: Join the server to a domain.
+
+  - of: exchange-requirements.namespaces
+    rules:
+      - {uses: single-label-domain}
+      - {uses: disjoint-namespace}
+
+  - of: exchange-requirements.hybrid
+    rules:
+      - {uses: exchange-hybrid, provided: it has the latest cumulative update}
+
+  - of: exchange-2019-cu15.hybrid-needs-it
+    rules:
+      - {uses: exchange-hybrid, caps: not-supported, failed: A hybrid deployment needs the latest cumulative update., fix: Install CU15.}
+
+  - of: exchange-install-edge-role.perimeter
+    rules:
+      - {id: perimeter-network, uses: [edge-transport, perimeter-network]}
+      - {id: workgroup, uses: [edge-transport, outside-active-directory]}
+
+  - of: exchange-2013-client-access.no-perimeter
+    rules:
+      - uses: perimeter-network
+        unless_uses: [edge-transport]
+        caps: not-supported
+        failed: Exchange serves clients from a perimeter network.
+        fix: Keep it inside; put an Edge Transport server or a reverse proxy there.
+
+  - of: exchange-perimeter-blog.edge-alone
+    rules:
+      - uses: perimeter-network
+        unless_uses: [edge-transport]
+        caps: not-supported
+        failed: Only the Edge Transport role is supported in a perimeter network.
+        fix: Keep the other roles inside; put an Edge Transport server or a reverse proxy there.
+      - {uses: [edge-transport, perimeter-network]}
+
+  - of: exchange-network-ports.no-firewalls-inside
+    rules:
+      - uses: internal-firewall
+        caps: not-supported
+        failed: Traffic between Exchange servers, or to domain controllers, is restricted.
+        fix: Allow all ports and protocols between them.
+
+  - of: exchange-requirements.ipv6-with-ipv4
+    rules:
+      - {uses: ipv6, provided: "IPv4 is switched on, too"}
+      - {uses: ipv6-only, caps: not-supported, failed: Exchange does not support IPv6 without IPv4., fix: Leave IPv4 switched on beside IPv6.}
+
+  - of: exchange-2019-cu15.tls
+    rules:
+      - {uses: tls-1-3, applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}, provided: SMTP stays on TLS 1.2}
+      - id: older-windows
+        uses: tls-1-3
+        applies: {some: {nodes: {nodes.os.release: windows-server-2019}}}
+        caps: requirement-not-met
+        failed: Exchange has TLS 1.3 on Windows Server 2022 and later only.
+        fix: Stay with TLS 1.2, or move to new servers.
+
+  - of: exchange-certificates.wildcards
+    rules:
+      - {uses: wildcard-certificate}
+
+  - of: exchange-extended-protection.load-balancers
+    rules:
+      - uses: [ssl-offloading, extended-protection]
+        caps: not-supported
+        failed: Extended Protection does not work with SSL offloading.
+        fix: Use SSL bridging with the certificate of Exchange.
+      - uses: [own-load-balancer-certificate, extended-protection]
+        caps: not-supported
+        failed: With Extended Protection the load balancer needs the certificate of Exchange.
+        fix: Use the same certificate on both.
+      - {uses: [ssl-bridging, extended-protection], provided: the load balancer has the certificate of Exchange}

@@ -1,0 +1,260 @@
+# Upgrades and updates of Exchange, several releases in one organisation, and its clients.
+# Of two releases the newer is the deployment, and the older is `beside-release`.
+parts:
+  - of: exchange-2013-requirements.earlier-releases
+    rules:
+      - id: 2013-beside-older
+        uses: beside-release
+        applies: {workload.release: "2013", uses.beside-release: {below: "2007"}}
+        caps: not-supported
+        failed: This release cannot coexist with {uses.beside-release}.
+        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+      - id: 2013-beside-2007
+        uses: beside-release
+        unless_uses: [beside-update-rollup]
+        applies: {workload.release: "2013", uses.beside-release: "2007"}
+        provided: every Exchange 2007 has at least SP3 RU10
+      - id: 2013-beside-2007-service-pack
+        uses: [beside-release, beside-service-pack]
+        applies: {workload.release: "2013", uses.beside-release: "2007"}
+        requires: {uses.beside-service-pack: {at_least: 3}}
+        caps: not-supported
+        failed: Exchange 2007 needs at least SP3 RU10 to coexist with this release.
+        fix: Update every server with Exchange 2007 first.
+      - id: 2013-beside-2007-update-rollup
+        uses: [beside-release, beside-update-rollup]
+        applies: {workload.release: "2013", uses.beside-release: "2007"}
+        requires: {uses.beside-update-rollup: {at_least: 10}}
+        caps: not-supported
+        failed: Exchange 2007 needs at least SP3 RU10 to coexist with this release.
+        fix: Update every server with Exchange 2007 first.
+      - id: 2013-beside-2010
+        uses: beside-release
+        unless_uses: [beside-service-pack]
+        applies: {workload.release: "2013", uses.beside-release: "2010"}
+        provided: every Exchange 2010 has at least SP3
+      - id: 2013-beside-2010-service-pack
+        uses: [beside-release, beside-service-pack]
+        applies: {workload.release: "2013", uses.beside-release: "2010"}
+        requires: {uses.beside-service-pack: {at_least: 3}}
+        caps: not-supported
+        failed: Exchange 2010 needs at least SP3 to coexist with this release.
+        fix: Update every server with Exchange 2010 first.
+
+  - of: exchange-requirements.earlier-releases
+    rules:
+      - id: 2016-beside-older
+        uses: beside-release
+        applies: {workload.release: "2016", uses.beside-release: {below: "2010"}}
+        caps: not-supported
+        failed: This release cannot coexist with {uses.beside-release}.
+        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+      - id: 2016-beside-2010
+        uses: beside-release
+        unless_uses: [beside-update-rollup]
+        applies: {workload.release: "2016", uses.beside-release: "2010"}
+        provided: every Exchange 2010 has at least SP3 RU11
+      - id: 2016-beside-2010-service-pack
+        uses: [beside-release, beside-service-pack]
+        applies: {workload.release: "2016", uses.beside-release: "2010"}
+        requires: {uses.beside-service-pack: {at_least: 3}}
+        caps: not-supported
+        failed: Exchange 2010 needs at least SP3 RU11 to coexist with this release.
+        fix: Update every server with Exchange 2010 first.
+      - id: 2016-beside-2010-update-rollup
+        uses: [beside-release, beside-update-rollup]
+        applies: {workload.release: "2016", uses.beside-release: "2010"}
+        requires: {uses.beside-update-rollup: {at_least: 11}}
+        caps: not-supported
+        failed: Exchange 2010 needs at least SP3 RU11 to coexist with this release.
+        fix: Update every server with Exchange 2010 first.
+      - id: 2016-beside-2013
+        uses: beside-release
+        unless_uses: [beside-cumulative-update]
+        applies: {workload.release: "2016", uses.beside-release: "2013"}
+        provided: every Exchange 2013 has at least CU10
+      - id: 2016-beside-2013-cumulative-update
+        uses: [beside-release, beside-cumulative-update]
+        applies: {workload.release: "2016", uses.beside-release: "2013"}
+        requires: {uses.beside-cumulative-update: {at_least: 10}}
+        caps: not-supported
+        failed: Exchange 2013 needs at least CU10 to coexist with this release.
+        fix: Update every server with Exchange 2013 first.
+      - id: 2019-beside-older
+        uses: beside-release
+        applies: {workload.release: "2019", uses.beside-release: {below: "2013"}}
+        caps: not-supported
+        failed: This release cannot coexist with {uses.beside-release}.
+        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+      - id: 2019-beside-2013
+        uses: beside-release
+        unless_uses: [beside-cumulative-update]
+        applies: {workload.release: "2019", uses.beside-release: "2013"}
+        provided: every Exchange 2013 has at least CU21
+      - id: 2019-beside-2013-cumulative-update
+        uses: [beside-release, beside-cumulative-update]
+        applies: {workload.release: "2019", uses.beside-release: "2013"}
+        requires: {uses.beside-cumulative-update: {at_least: 21}}
+        caps: not-supported
+        failed: Exchange 2013 needs at least CU21 to coexist with this release.
+        fix: Update every server with Exchange 2013 first.
+      - id: 2019-beside-2016
+        uses: beside-release
+        unless_uses: [beside-cumulative-update]
+        applies: {workload.release: "2019", uses.beside-release: "2016"}
+        provided: "Exchange 2016 has an update in support (since January 2023, CU23 alone)"
+      - id: 2019-beside-2016-cumulative-update
+        uses: [beside-release, beside-cumulative-update]
+        applies: {workload.release: "2019", uses.beside-release: "2016"}
+        requires: {uses.beside-cumulative-update: {at_least: 11}}
+        caps: not-supported
+        failed: Exchange 2016 needs at least CU11 to coexist with this release.
+        fix: Update every server with Exchange 2016 first.
+      - id: se-beside-older
+        uses: beside-release
+        applies: {workload.release: subscription-edition, uses.beside-release: {below: "2013"}}
+        caps: not-supported
+        failed: This release cannot coexist with {uses.beside-release}.
+        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+      - id: se-beside-2016
+        uses: beside-release
+        unless_uses: [beside-cumulative-update]
+        applies: {workload.release: subscription-edition, uses.beside-release: "2016"}
+        provided: every Exchange 2016 has at least CU23
+      - id: se-beside-2016-cumulative-update
+        uses: [beside-release, beside-cumulative-update]
+        applies: {workload.release: subscription-edition, uses.beside-release: "2016"}
+        requires: {uses.beside-cumulative-update: {at_least: 23}}
+        caps: not-supported
+        failed: Exchange 2016 needs at least CU23 to coexist with this release.
+        fix: Update every server with Exchange 2016 first.
+      - id: se-beside-2019
+        uses: beside-release
+        unless_uses: [beside-cumulative-update]
+        applies: {workload.release: subscription-edition, uses.beside-release: "2019"}
+        provided: every Exchange 2019 has at least CU14
+      - id: se-beside-2019-cumulative-update
+        uses: [beside-release, beside-cumulative-update]
+        applies: {workload.release: subscription-edition, uses.beside-release: "2019"}
+        requires: {uses.beside-cumulative-update: {at_least: 14}}
+        caps: not-supported
+        failed: Exchange 2019 needs at least CU14 to coexist with this release.
+        fix: Update every server with Exchange 2019 first.
+
+  - of: exchange-requirements.beside-2016-cu23
+    rules:
+      - uses: [beside-cumulative-update, beside-release]
+        applies: {uses.beside-release: "2016"}
+        requires: {uses.beside-cumulative-update: {at_least: 23}}
+        caps: not-supported
+        failed: Exchange 2016 needs CU23 to coexist with this release.
+        fix: Update every server with Exchange 2016 first.
+
+  - of: exchange-2019-cu15.no-2013-beside-it
+    rules:
+      - uses: beside-release
+        applies: {uses.beside-release: "2013"}
+        caps: not-supported
+        failed: CU15 of Exchange 2019 cannot be installed beside Exchange 2013.
+        fix: Remove the last server with Exchange 2013 from the organisation first.
+
+  - of: exchange-upgrading-to-subscription-edition.no-2013-beside-it
+    rules:
+      - uses: beside-release
+        applies: {workload.release: subscription-edition, uses.beside-release: "2013"}
+        caps: not-supported
+        failed: Subscription Edition cannot be installed beside Exchange 2013.
+        fix: Remove the last server with Exchange 2013 from the organisation first, by way of a release between them if need be.
+
+  - of: exchange-upgrading-to-subscription-edition.second-update-ends-coexistence
+    rules:
+      - uses: beside-release
+        applies: {workload.release: subscription-edition, workload.cumulative_update: {at_least: 2}, uses.beside-release: ["2016", "2019"]}
+        caps: not-supported
+        failed: From its CU2 on, Subscription Edition cannot be installed beside {uses.beside-release}.
+        fix: Remove the last server with that release from the organisation first.
+
+  - of: exchange-matrix.earlier-releases-ended
+    rules:
+      - uses: beside-release
+        applies: {uses.beside-release: ["2016", "2019"]}
+        provided: you accept that support for the older release itself ended on 14 October 2025
+
+  - of: exchange-upgrading-to-subscription-edition.in-place
+    rules:
+      - {uses: legacy-upgrade, applies: {workload.release: subscription-edition}}
+      - uses: upgrade-from
+        applies: {workload.release: subscription-edition}
+        requires: {uses.upgrade-from: "2019"}
+        caps: not-supported
+        failed: Only Exchange 2019 CU14 and CU15 can be upgraded in place to Subscription Edition.
+        fix: Install new servers, and move the mailboxes.
+      - id: from-2019
+        uses: upgrade-from
+        unless_uses: [upgrade-from-cumulative-update]
+        applies: {workload.release: subscription-edition, uses.upgrade-from: "2019"}
+        provided: Exchange 2019 has CU14 or CU15
+      - uses: [upgrade-from-cumulative-update, upgrade-from]
+        applies: {workload.release: subscription-edition, uses.upgrade-from: "2019"}
+        requires: {uses.upgrade-from-cumulative-update: [14, 15]}
+        caps: not-supported
+        failed: Only Exchange 2019 CU14 and CU15 can be upgraded in place to Subscription Edition.
+        fix: Bring Exchange 2019 to CU15 first.
+
+  - of: exchange-planning.no-upgrade-in-place
+    rules:
+      - uses: upgrade-from
+        caps: not-supported
+        failed: Exchange cannot be upgraded in place to this release.
+        fix: Install new servers, and move the mailboxes.
+
+  - of: exchange-install-updates.no-way-back
+    rules:
+      - uses: cumulative-update-rollback
+        caps: not-supported
+        failed: A cumulative update cannot be uninstalled without removing Exchange.
+        fix: Try each update in a lab first.
+
+  - of: exchange-updates.cumulative
+    rules:
+      - {uses: skipping-cumulative-updates}
+
+  - of: exchange-database-portability.same-release
+    rules:
+      - uses: database-from-release
+        caps: not-supported
+        failed: A database of another release of Exchange cannot be mounted.
+        fix: Move the mailboxes instead.
+
+  - of: exchange-matrix.clients
+    rules:
+      - {uses: current-outlook-apps}
+      - {uses: outlook-release, applies: {uses.outlook-release: [2016, 2019, 2021, 2024]}}
+      - id: older-outlook
+        uses: outlook-release
+        applies: {workload.release: subscription-edition, uses.outlook-release: {below: 2016}}
+        caps: requirement-not-met
+        failed: This release of Outlook is not among the supported clients.
+        fix: Use Outlook 2016 or later.
+
+  - of: exchange-matrix-2022.clients
+    rules:
+      - uses: outlook-release
+        applies:
+          any:
+            - {workload.release: "2010", uses.outlook-release: [2007, 2010, 2013, 2016]}
+            - {workload.release: "2013", uses.outlook-release: [2007, 2010, 2013, 2016, 2019]}
+            - {workload.release: "2016", uses.outlook-release: [2010, 2013]}
+            - {workload.release: "2019", uses.outlook-release: 2013}
+        provided: that Outlook is itself in support and fully updated
+      - id: other-outlook
+        uses: outlook-release
+        applies:
+          any:
+            - {workload.release: "2010", uses.outlook-release: {above: 2016}}
+            - {workload.release: "2013", uses.outlook-release: {below: 2007}}
+            - {workload.release: "2016", uses.outlook-release: {below: 2010}}
+            - {workload.release: "2019", uses.outlook-release: {below: 2013}}
+        caps: not-supported
+        failed: This release of Exchange does not support Outlook {uses.outlook-release}.
+        fix: Use a release that the matrix lists.

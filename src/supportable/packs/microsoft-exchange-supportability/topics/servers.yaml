@@ -1,0 +1,151 @@
+# The Exchange server itself: its operating system, roles, memory and the software beside it.
+parts:
+  - of: exchange-matrix.no-windows-upgrade-in-place
+    rules:
+      - uses: exchange-os-upgrade
+        caps: not-supported
+        failed: Windows is upgraded in place under Exchange.
+        fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
+      - uses: os-upgrade-from
+        unless_uses: [exchange-os-upgrade]
+        caps: not-supported
+        failed: Windows is upgraded in place under Exchange.
+        fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
+
+  - of: exchange-matrix.no-client-windows
+    rules:
+      - {uses: exchange-on-linux, caps: not-supported, failed: Exchange runs on Windows Server only., fix: Install it on Windows Server.}
+      - uses: exchange-on-client-windows
+        caps: not-supported
+        failed: Exchange does not run on Windows 10 or 11; only its management tools do.
+        fix: Install it on Windows Server.
+
+  - of: exchange-requirements.no-nano-server
+    rules:
+      - uses: exchange-on-nano-server
+        caps: not-supported
+        failed: Exchange does not run on Nano Server.
+        fix: Use a full installation of Windows Server.
+
+  - of: exchange-matrix.windows
+    rules:
+      - uses: exchange-on-nano-server
+        applies: {workload.release: subscription-edition}
+        caps: requirement-not-met
+        failed: Nano Server is not among the installation options for Exchange.
+        fix: Use Server Core or the Desktop Experience.
+
+  - of: exchange-requirements.x64
+    rules:
+      - {uses: non-x64-processor, caps: not-supported, failed: Exchange runs on x64 processors only., fix: Use a 64-bit machine of Intel or AMD.}
+
+  - of: exchange-discontinued.unified-messaging
+    rules:
+      - uses: exchange-unified-messaging
+        caps: not-supported
+        failed: Unified Messaging was removed with Exchange 2019.
+        fix: Use Cloud Voicemail.
+
+  - of: exchange-install-mailbox-role.edge-apart
+    rules:
+      - uses: edge-on-mailbox-server
+        caps: not-supported
+        failed: The Edge Transport role cannot be installed on a Mailbox server.
+        fix: Give it a server of its own.
+
+  - of: exchange-install-mailbox-role.no-renaming
+    rules:
+      - uses: renaming-nodes
+        caps: not-supported
+        failed: A server cannot be renamed once Exchange is installed on it.
+        fix: Install a new server with that name, and move the mailboxes.
+
+  - of: exchange-requirements.powershell
+    rules:
+      - uses: separate-powershell
+        caps: requirement-not-met
+        failed: Exchange supports only the PowerShell that comes with its Windows.
+        fix: Install no other on the server.
+
+  - of: exchange-requirements.no-office
+    rules:
+      - uses: office-on-exchange-server
+        caps: not-supported
+        failed: Office software is installed on the Exchange server.
+        fix: Install it on another machine.
+
+  - of: exchange-antivirus.exclusions
+    rules:
+      - {uses: antivirus, provided: the folders and processes of Exchange are excluded from scanning}
+
+  - of: exchange-backups.kinds
+    rules:
+      - {uses: exchange-aware-backup}
+      - {uses: circular-logging, applies: {workload.topology: database-availability-group}}
+      - uses: backup-without-vss
+        caps: not-supported
+        failed: Exchange supports only Exchange-aware backups that use VSS.
+        fix: Use an application that works with the VSS writer of Exchange.
+
+  # The clause sets no limit for one machine, so a very large one is left without a verdict.
+  - of: exchange-virtualization.processor-ratio
+    rules:
+      - uses: exchange-vcpus
+        applies: {uses.exchange-vcpus: {at_most: 24}}
+        provided: the host has at most two virtual processors a core
+
+  - of: exchange-requirements.memory
+    rules:
+      - id: at-least-8-gb
+        uses: memory-gb
+        unless_uses: [edge-transport]
+        applies: {workload.release: "2016", uses.memory-gb: {at_most: 128}}
+        requires: {uses.memory-gb: {at_least: 8}}
+        caps: requirement-not-met
+        failed: A Mailbox server has less than 8 GB of memory.
+        fix: Add memory.
+      - id: at-most-256-gb
+        uses: memory-gb
+        applies: {workload.release: {at_least: "2019"}}
+        requires: {uses.memory-gb: {at_most: 256}}
+        caps: requirement-not-met
+        failed: Exchange supports up to 256 GB of memory.
+        fix: Use more servers with less memory each.
+      - id: less-than-recommended
+        uses: memory-gb
+        unless_uses: [edge-transport]
+        applies: {workload.release: {at_least: "2019"}, uses.memory-gb: {below: 128}}
+        provided: you accept less memory than the recommended 128 GB
+      - id: edge-transport
+        uses: [memory-gb, edge-transport]
+        applies: {workload.release: {at_least: "2019"}, uses.memory-gb: {at_least: 64}}
+
+  - of: exchange-requirements.paging-file
+    rules:
+      - uses: no-fixed-page-file
+        caps: requirement-not-met
+        failed: The page file does not have the fixed size that Exchange asks for.
+        fix: Set its minimum and maximum to the size that the system requirements give.
+      - uses: page-file-percent
+        applies: {workload.release: {at_least: "2019"}}
+        requires: {uses.page-file-percent: 25}
+        caps: requirement-not-met
+        failed: The page file is not 25 % of the memory.
+        fix: Set its minimum and maximum to 25 % of the memory.
+      # Conditions cannot divide, so the usual sizes are listed.
+      - id: quarter-of-memory
+        uses: [page-file-gb, memory-gb]
+        applies: {workload.release: {at_least: "2019"}, uses.memory-gb: [32, 48, 64, 96, 128, 192, 256]}
+        requires:
+          any:
+            - {uses.memory-gb: 32, uses.page-file-gb: 8}
+            - {uses.memory-gb: 48, uses.page-file-gb: 12}
+            - {uses.memory-gb: 64, uses.page-file-gb: 16}
+            - {uses.memory-gb: 96, uses.page-file-gb: 24}
+            - {uses.memory-gb: 128, uses.page-file-gb: 32}
+            - {uses.memory-gb: 192, uses.page-file-gb: 48}
+            - {uses.memory-gb: 256, uses.page-file-gb: 64}
+        caps: requirement-not-met
+        failed: The page file is not 25 % of the memory.
+        fix: Set its minimum and maximum to 25 % of the memory.
+      - {uses: page-file-32778-mb, applies: {workload.release: {at_most: "2016"}}, provided: the server has 32 GB of memory or more}

@@ -1,0 +1,81 @@
+# Upgrades and updates of Exchange, several releases in one organisation, and its clients.
+context: {workload.product: exchange-server}
+
+terms:
+  cu: "(cu|cumulative update)"
+  coexisting: "(co-exist|co-existence|alongside|side-by-side|next to|together|introduce|migrate|migration|org|organization|environment|(same|existing) (forest|domain)|still (have|run))"
+  moving: "(move [mailbox]|mailbox|during|temporary|temporarily|old|legacy|same|forest|<coexisting>)"
+  over: "((over [top of]|on top of) {={workload.release}}|mode upgrade)"
+
+topics:
+  beside-service-pack: {name: service pack of the other release, kind: integer}
+  beside-cumulative-update: {name: cumulative update of the other release, kind: integer}
+  beside-update-rollup: {name: update rollup of the other release, kind: integer}
+  legacy-upgrade: {name: an upgrade by moving mailboxes to new servers}
+  database-from-release: {name: mounting a database of another release, like: workload.release}
+  cumulative-update-rollback:
+    name: uninstalling a cumulative update
+    phrases: ["(uninstall|roll-back|revert) ~ [previous] {=<cu>}"]
+    also: [<cu>]
+  skipping-cumulative-updates:
+    name: skipping cumulative updates
+    phrases: ["skip {names} <cu>"]
+  outlook-release:
+    name: release of Outlook for Windows
+    kind: integer
+    phrases: ["outlook {year}"]
+    unless: ["outlook [{year}] [(install|run)] [directly] on {names} ({workload.product}|server)", "(same|one) (server|machine|box|vm)"]
+  current-outlook-apps:
+    name: Microsoft 365 Apps, or Outlook for Mac, iOS or Android
+    phrases: ["outlook for (mac|ios|android)", "microsoft 365 apps"]
+    unless: ["apps ... on {workload.product}"]
+
+phrases:
+  - {say: ["with (all|latest|current) (security update|su)"], near: [rtm], unless: [esu], sets: {}}
+
+pairs:
+  - pair: workload.release
+    near: ["(mount ~ <database>|database portability)"]
+    keeps: newer
+    other: {workload.release: uses.database-from-release}
+  # Whether the older servers are in support is a question about them alone.
+  - pair: workload.release
+    near: ["(is|are) [(those|these|that)] [(old|remaining)] {workload.release} {names} [<machine>] still (supported|in support) {!(to|for|as)}"]
+    keeps: asked
+  - pair: workload.release
+    when: {workload.topology: database-availability-group}
+    near: ["(and|und|plus|<joining>)"]
+    unless: ["(separate|own|new|second|two) {names} {workload.topology}", <upgrade>, <coexisting>]
+    keeps: both
+    other: {workload.release: nodes.workload_release}
+  - pair: workload.release
+    when: {workload.release: subscription-edition}
+    near: [<upgrade>, "(new (server|<vm>|hardware)|legacy|side-by-side)"]
+    unless: ["(without|avoid|instead|rather|in-place)"]
+    keeps: newer
+    uses: legacy-upgrade
+    other:
+      workload.release: uses.beside-release
+      workload.service_pack: uses.beside-service-pack
+      workload.cumulative_update: uses.beside-cumulative-update
+      workload.update_rollup: uses.beside-update-rollup
+    also: [<moving>]
+  - pair: workload.release
+    near: ["(<upgrade>|<over>)"]
+    unless: ["(new (server|<vm>|hardware)|co-exist|co-existence|down-grade|via|back to)"]
+    keeps: newer
+    other: {workload.release: uses.upgrade-from, workload.cumulative_update: uses.upgrade-from-cumulative-update}
+    also: ["((like|as) [(normal|regular)] (cu|update)|same (server|hardware)|straight|setup)"]
+  - pair: workload.release
+    near: [<coexisting>]
+    unless:
+      - "(same|one|existing|to|in) {names} {workload.topology}"
+      - "same (server|machine|box|vm)"
+      - "(removed|decommissioned|uninstalled|retired|gone|via|first|hop)"
+    keeps: newer
+    other:
+      workload.release: uses.beside-release
+      workload.service_pack: uses.beside-service-pack
+      workload.cumulative_update: uses.beside-cumulative-update
+      workload.update_rollup: uses.beside-update-rollup
+    also: [<moving>]
