@@ -14,7 +14,7 @@ terms:
   ram: "(ram|memory)"
   database: "(database|db|datenbank|datenbanken)"
   dc: "(domain controller|dc|domänencontroller)"
-  witness: "([(cluster|quorum)] [file-share] witness [(server|share|directory)]|fsw|zeuge|zeugen)"
+  witness: "([(cluster|quorum)] [file-share] witness [(server|share|directory)]|fsw|zeuge|zeugen|zeugenfreigabe)"
   san: "((iscsi|fc|fcoe|fiber-channel) [san]|san) [(lun|storage|array|disk|volume|target)]"
   upgrade: "(upgrade|update|in-place|aktualisieren)"
   rolling: "(rolling|node by node|one [(node|replica|member|server)] (at time|after (other|another))|one by one|knoten für knoten)"

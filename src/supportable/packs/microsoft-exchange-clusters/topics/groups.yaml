@@ -67,6 +67,13 @@ parts:
         fix: Choose a shorter one.
       - {uses: duplicate-dag-name, caps: not-supported, failed: Two DAGs of a forest have one name., fix: Choose another.}
 
+  - of: exchange-plan-ha.same-windows
+    rules:
+      - uses: different-windows-in-dag
+        caps: requirement-not-met
+        failed: The members of the DAG run different releases of Windows.
+        fix: Make a DAG for each release of Windows.
+
   - of: exchange-plan-ha.editions-may-differ
     rules:
       - {uses: different-editions}

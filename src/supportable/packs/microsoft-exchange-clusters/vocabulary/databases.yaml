@@ -2,7 +2,7 @@
 context: {workload.product: exchange-server}
 
 terms:
-  dag: "{names} {={workload.topology}}"
+  dag: "{names} {=(dag|database availability group)}"
   member: "{names} [mailbox] (server|member|node)"
   databases: "[mounted] [mailbox] <database> [copy]"
   path: "(drive letter|[(<database>|edb|log|file|folder|mount-point)] [and log] path)"

@@ -2,7 +2,7 @@
 context: {workload.product: exchange-server, workload.topology: database-availability-group}
 
 terms:
-  dag: "{names} {={workload.topology}}"
+  dag: "{names} {=(dag|database availability group)}"
   edge: "edge [transport] [(role|server)]"
   updates: "{names} (cu|su|[(cumulative|security)] update|patch|build) [(level|version)]"
   briefly: "(rolling|roll-out|temporary|temporarily|during|while [we] (patch|<upgrade>)|at time|one by one|one after|maintenance|hour|evening|overnight|weekend|patch (window|night)|(few|couple of|1|2|3) days|briefly)"
@@ -25,6 +25,10 @@ topics:
       - "(member (of|in)|belong to|be in|part of|join|shared (between|by)|participate in) (2|both|multiple|several) <dag>"
       - "also (join|be in|belong to|be added to) (second|another) <dag>"
     unless: [<witness>]
+  different-windows-in-dag:
+    name: members of a DAG with different versions of Windows
+    phrases: ["<different> (os|operating system|windows [server] {=(version|release|versionen)}|betriebssysteme) [(version|release|versionen)] {!(edition|patch|update|build|language|drive|disk)}"]
+    unless: [<witness>, "(host|<dc>|client|dags!)"]
   rolling-dag-update:
     name: updating the members of a DAG one after the other
     phrases: [<briefly>]
@@ -103,6 +107,8 @@ topics:
     name: cluster disks in a DAG
     phrases: ["cluster [managed] [shared] (disk|storage|volume)", csv, "(storage spaces direct|s 2 d) (across|between)"]
     unless: ["(<vm>|hyper-v|virtual|vhd|vhdx|third|export|import)"]
+    implies: {replication.mechanism: continuous-replication}
+    also: ["(share|<san>)"]
   active-users-in-both-sites:
     name: an active/active or active/passive DAG
     phrases: ["active (active|passive) {!(<database>|copy)}"]
@@ -167,6 +173,9 @@ phrases:
   - say: ["dac [mode]", "datacenter activation coordination [mode]", "[datacenteractivationmode [to]] dagonly"]
     sets: {cluster.dac_mode: true}
     also: ["(split-brain|switch-over)"]
+  # Before `Exchange`, `ms` is part of a name.
+  - {say: ["{number} {=ms [,] exchange}"], sets: {cluster.round_trip_ms: $1}, also: ["(latency|rtt|round-trip [time]|ping)"]}
+  - {say: [workgroup, "(not|non) domain-joined"], unless: ["(<witness>|edge|client)"], sets: {cluster.workgroup: true, nodes.domain_role: stand-alone-server}}
   - {say: ["same (os|operating system) [version]"], sets: {}}
   - {say: ["share [one] (storage|disk|volume|<database>)"], unless: ["<no> shared"], unknown: true}
 

@@ -3,6 +3,7 @@ terms:
   stretched: "(geo|geographically dispersed|multi-site|stretched)"
 
 phrases:
+  - {say: [dags!, database availability groups!], sets: {workload.product: exchange-server, workload.topology: database-availability-group}}
   - say: ["(new|set|add) (databaseavailabilitygroup|databaseavailabilitygroupserver|databaseavailabilitygroupnetwork|mailboxdatabasecopy)"]
     sets: {workload.product: exchange-server, workload.topology: database-availability-group}
   - {say: [active active], when: {workload.product: exchange-server, workload.release: ["2000", "2003"]}, sets: {workload.cluster_mode: active-active}}

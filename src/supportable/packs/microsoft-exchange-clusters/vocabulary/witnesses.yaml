@@ -2,7 +2,7 @@
 context: {workload.product: exchange-server, workload.topology: database-availability-group}
 
 terms:
-  dag: "{names} {={workload.topology}}"
+  dag: "{names} {=(dag|database availability group)}"
   subsystem: "[{=exchange}] trusted subsystem"
   several-dags: "(<several>|both|another|new) <dag>"
   other: "(another|other|different|second)"
@@ -78,14 +78,10 @@ phrases:
   - say: ["<witness-of> ~ <device>", "<device> [supported] ~ <witness>"]
     unless: ["(<vm>|back-up|iscsi)"]
     sets: {cluster.witness.kind: file-share, cluster.witness.os.release: other}
-  - {say: [disk witness, witness disk, quorum disk], sets: {cluster.witness.kind: disk}}
   - say: ["<witness> [is] (not (in use|used)|unused|idle)", unused witness, "node majority {!(and|with|plus)}"]
     unless: ["(file-share|fsw)"]
     sets: {cluster.witness.kind: none}
   - {say: ["(witnessserver|witnessdirectory)"], sets: {cluster.witness.kind: file-share}}
-  - say: ["(not in|not member of|outside [of]|not part of) <dag>"]
-    near: [<witness>]
-    sets: {cluster.witness.is_member: false}
   - say: ["{=<witness-of> ~} (member of (same|own|that same)|part of|included in) <dag>"]
     sets: {cluster.witness.kind: file-share, cluster.witness.is_member: true}
   - say: ["{=<witness-of> ~} (separate|dedicated) [windows] [(file|member)] server"]

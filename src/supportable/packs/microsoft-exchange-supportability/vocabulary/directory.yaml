@@ -9,6 +9,7 @@ terms:
   perimeter: "(dmz|perimeter [network])"
   protection: "(extended protection|ep!)"
   bridging: "([(ssl|tls)] bridging|re-encrypt|re-encryption)"
+  runs: "[(is|are|will be|were)] [(still|all|now|being)] [(upgraded|moving|rebuilt|run)] [(on|to|with|at)]"
   level: "((forest|ad) [functional] level|forest ~ functional level|ffl)"
 
 topics:
@@ -91,11 +92,14 @@ phrases:
   - say: ["ipv 6 only [network]", "(pure|only) ipv 6", "(<no>|disable|remove|unbind|uninstall|(turn|switch) off) ipv 4", "ipv 4 (disabled|removed|off)"]
     uses: ipv6-only
   - {say: ["ipv 6", dual-stack], uses: ipv6, also: ["(ipv 4|alongside|network|<nic>|address)"]}
-  - say: ["<windows> (<dc>|<ad>)", "(<dc>|<ad>) ~ [(upgraded|moving|rebuilt)] [to] <windows> [<dc>]"]
-    unless: ["(on|as) <windows> <dc>", "(on|as) <dc>", "<witness> ... <dc>", <read-only>]
+  - say: ["<windows> <ad>", "<ad> <runs> <windows> [<dc>]"]
+    sets: {directory.oldest_server_release: $1, directory.newest_server_release: $1}
+  - say: ["<windows> <dc>", "<dc> <runs> <windows>"]
+    unless: ["(on|auf|as|be|is|are|ist|sind|also|make|become) [<windows>] <dc>", "<node> [<windows>] <dc>", "<witness> ... <dc>", <read-only>]
     sets: {directory.oldest_server_release: $1, directory.newest_server_release: $1}
     also: ["(replace|directory|(those|these|such) <dc>)"]
     matches: [Exchange SE with Windows Server 2022 domain controllers]
+    not: [Exchange SE DAG members are domain controllers with Windows Server 2022]
   - say: ["<level> ~ <windows>", "<windows> (<level>|functional level)", "forest ~ <windows> [functional] (level|mode)"]
     near: ["(forest|ffl|ad)"]
     sets: {directory.forest_functional_level: $1}

@@ -18,11 +18,6 @@ phrases:
   - say: ["(third-party|non-microsoft) hypervisor", hypervisor that is not hyper-v]
     near: [<svvp>]
     implies: {nodes.hypervisor: other}
-  - say: ["{number} 1 {!<vcpu> per}"]
-    near: [<vcpu>]
-    sets: {nodes.host_virtual_processors_percent: $1 * 100, nodes.virtual: true}
-    also: ["(ratio|<overcommit>|<vcpu> [to] <core>)"]
-    matches: ["Exchange SE on Hyper-V at 3:1 vCPU overcommit"]
   - say: ["{number} <vcpu> [(assigned|allocated)] (per|(for|to|on) (each|every|one)) <core>"]
     sets: {nodes.host_virtual_processors_percent: $1 * 100, nodes.virtual: true}
   - say: ["<overcommit> <ram>", "<ram> [is] <overcommit>", balloon driver]

@@ -33,6 +33,9 @@ topics:
 phrases:
   - {say: ["with (all|latest|current) (security update|su)"], near: [rtm], unless: [esu], sets: {}}
 
+  # Two releases on one machine are no alternatives, and no clause speaks of them.
+  - {say: ["{workload.release} {=and {names} ... same (server|machine|box|vm)}"], near: ["{workload.release} and ({workload.release}|se!)"], unless: [<upgrade>], unknown: true}
+
 pairs:
   - pair: workload.release
     near: ["(mount ~ <database>|database portability)"]
@@ -42,6 +45,7 @@ pairs:
   - pair: workload.release
     near: ["(is|are) [(those|these|that)] [(old|remaining)] {workload.release} {names} [<machine>] still (supported|in support) {!(to|for|as)}"]
     keeps: asked
+    also: [<coexisting>]
   - pair: workload.release
     when: {workload.topology: database-availability-group}
     near: ["(and|und|plus|<joining>)"]

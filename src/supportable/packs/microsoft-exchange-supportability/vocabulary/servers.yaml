@@ -122,7 +122,7 @@ phrases:
   - {say: ["essentials [edition] {=of [microsoft] windows}"], sets: {nodes.os.edition: essentials}}
   - {say: ["standard [edition] {=of [microsoft] windows}"], sets: {nodes.os.edition: standard}}
   - {say: ["datacenter [edition] {=of [microsoft] windows}"], sets: {nodes.os.edition: datacenter}}
-  - {say: ["{=mailbox} role"], sets: {}}
+  - {say: ["{=(server|{nodes.os.release=windows})} core!"], sets: {nodes.os.server_core: true}}
 
 pairs:
   - pair: nodes.os.release

@@ -46,7 +46,7 @@ phrases:
     sets: {cluster.witness.same_forest: false}
     implies: {cluster.witness.kind: file-share}
     also: ["[(two|both|resource|account|user)] <forest>", "[(two|one) way] trust"]
-  - say: ["(same|one|single|own) <forest>"]
+  - say: ["(same|one|single|own) <forest>", "not in (another|different|other|separate) <forest>"]
     near: [<witness>]
     unless: [forests!, "(resource|account|user) forest", cloud-witness]
     sets: {cluster.witness.same_forest: true}
