@@ -23,7 +23,7 @@ phrases:
     sets: {workload.configuration_only_replica: false}
     implies: {workload.topology: availability-group}
 
-  - say: ["(domain-independent|(ad|active directory) less)"]
+  - say: [domain-independent]
     when: {workload.topology: availability-group}
     unless: ["(linux|pacemaker|rhel|sles|ubuntu)"]
     sets: {cluster.workgroup: true, nodes.domain_role: stand-alone-server}

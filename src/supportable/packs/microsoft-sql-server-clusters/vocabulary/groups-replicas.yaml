@@ -41,7 +41,7 @@ phrases:
     unless: ["{!2} <many> replica", "(log-ship|back-up|distributed)", <config-only>]
     sets: {workload.replicas: 3}
   - {say: ["2 (replica|node)"], near: ["third [,] [(dr|<async>|data)] (replica|copy)"], unless: ["(log-ship|back-up|distributed)", <config-only>], sets: {}}
-  - {say: ["<many> [physical] {names} hosts!"], near: ["<many> replica", "{=({nodes.hypervisor}|<vm>)}"], sets: {}}
+  - {say: ["<many> [physical] {names} hosts!"], near: ["<many> replica", "{=({nodes.hypervisor}|hyper-v|<vm>)}"], sets: {}}
   - say: ["<no> third (<machine>|<vm>|instance)"]
     when: {workload.topology: availability-group, cluster.service: pacemaker}
     unless: [<config-only>, "(three|distributed|q-device|qnetd)"]
