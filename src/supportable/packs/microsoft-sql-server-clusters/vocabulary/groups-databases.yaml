@@ -26,13 +26,13 @@ topics:
     phrases: ["read-only <database>", "{=<database> ~ [(set|marked)] ~} read-only"]
     near: [<adding>]
     unless: ["(secondary|replica|routing|intent)"]
-    matches: [Can a read-only database join a SQL 2022 AG?]
+    matches: ["Can a read-only database join a SQL 2022 AG?"]
   database-without-backup:
     name: a database that has had no full backup
     phrases: ["never [been] backed up", "<no> (initial [full]|full) back-up"]
     near: ["(add|join)"]
     unless: ["(seeding|secondary|restore)"]
-    matches: [Can I add a database that has never been backed up to a SQL 2022 AG?]
+    matches: ["Can I add a database that has never been backed up to a SQL 2022 AG?"]
   system-databases-in-group:
     name: system databases in an availability group
     phrases: ["system <database>", "msdb [<database>]", "(master|model) <database>", "{=add} (tempdb|master|model)", "tempdb {=be <adding>}"]
@@ -45,7 +45,7 @@ topics:
       - "{=<several> {names} <groups>} ~ share [(one|same)] (database!|db!)"
       - "{=(add|join)} (same (database!|db!)|it [(also|as well)]) to (second|another) {=<group>}"
     unless: ["(distributed|each|remove|move|instead)"]
-    matches: [Can the same database belong to two AGs on SQL 2022?]
+    matches: ["Can the same database belong to two AGs on SQL 2022?"]
   several-availability-groups:
     name: several availability groups on one server
     phrases:
@@ -54,7 +54,7 @@ topics:
       - "primary (for|of|in) one {=... and} secondary (for|of|in) another"
     unless: ["(same|share [one]) (database|db|ag!)", "in both", distributed]
     also: ["same (server|instance|pair|cluster)", "(separate|independent|independently|pair|[hard] limit)"]
-    matches: [Can one SQL 2022 instance host 12 availability groups?]
+    matches: ["Can one SQL 2022 instance host 12 availability groups?"]
   older-compatibility-level:
     name: databases at an older compatibility level
     phrases: ["(lower|older|different) compatibility level"]
@@ -82,7 +82,7 @@ topics:
       - "(read [only] [access]|query|report|[dbcc] checkdb) <on-secondary>"
       - "<secondary> (for|[can] be [used for]) (read [only]|report|query)"
     also: ["(off-load|report|query|read-only|routing|load|select|power bi|analytics)"]
-    matches: [Can we run queries against the secondary of a SQL 2022 AG?]
+    matches: ["Can we run queries against the secondary of a SQL 2022 AG?"]
   secondary-backups:
     name: backups on a secondary replica
     phrases: ["[([transaction] log|copy-only)] [full] back-up <on-secondary>", "<secondary> (for|[can] be [used for]) [([transaction] log|copy-only)] back-up"]

@@ -28,7 +28,7 @@ topics:
     name: failing over with Transact-SQL or Management Studio
     phrases: ["{=fail-over ... (with|from|using|via|by|in|through)} <tsql>", "<tsql> {=... fail-over}"]
     unless: ["(create|configure|set up|connect|force|fail-over mode)"]
-    matches: [Can I use T-SQL to fail over a SQL 2022 AG?]
+    matches: ["Can I use T-SQL to fail over a SQL 2022 AG?"]
   failover-by-pacemaker-tools:
     name: failing over with pcs or crm
     phrases: ["(pcs|crm) resource (move|migrate)"]
@@ -42,7 +42,7 @@ topics:
     near: ["(replica|primary|secondary|combine|on top of|stand-alone|dr)"]
     unless: ["(or|versus|vs|instead|rather|migrate|replace|convert)"]
     also: [third]
-    matches: [Can an FCI be the primary replica of a SQL 2022 AG?]
+    matches: ["Can an FCI be the primary replica of a SQL 2022 AG?"]
   replica-on-fci-node:
     name: another replica on a possible owner of a failover cluster instance
     phrases:
@@ -61,7 +61,7 @@ topics:
     name: one availability group across two clusters
     phrases: ["(span|across|between|{=replica [be]} (in|on)) <clusters>", "{=replica} (in|on|from) (each|both|either) [of] [two] (cluster|wsfc) {!node}"]
     unless: ["(migrate|migration|ags!|groups!)"]
-    matches: [Can a SQL 2022 AG span two Windows clusters?]
+    matches: ["Can a SQL 2022 AG span two Windows clusters?"]
   several-configuration-only-replicas:
     name: several configuration-only replicas
     phrases: ["<several> <config-only>"]

@@ -32,7 +32,7 @@ topics:
     name: a Cluster Shared Volume as the disk witness
     phrases: ["<witness-disk> ~ <csv>", "<csv> [be] [used] (as|for) <witness-disk>"]
     unless: ["<witness-disk> (,|with)"]
-    matches: [Can the disk witness be on a CSV in a SQL 2022 FCI?]
+    matches: ["Can the disk witness be on a CSV in a SQL 2022 FCI?"]
   share-on-own-node:
     name: databases on a share of the node itself
     phrases: ["(file server [(cluster|role)]|sofs) {=~} on same [cluster] (node|server|machine)", "loop-back [unc] [(path|share)]"]
