@@ -52,7 +52,7 @@ parts:
 
   - of: azure-vm-clusters.witness-disk
     rules:
-      - uses: witness-on-csv
+      - uses: csv-as-witness
         caps: not-supported
         failed: A Cluster Shared Volume cannot be the disk witness.
         fix: Give the witness a small disk of its own.

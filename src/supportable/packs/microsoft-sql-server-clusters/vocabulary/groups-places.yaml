@@ -28,11 +28,6 @@ topics:
   distributed-network-name:
     name: a distributed network name (DNN)
     phrases: ["(dnn|distributed network name) [listener]"]
-  witness-on-csv:
-    name: a Cluster Shared Volume as the disk witness
-    phrases: ["<witness-disk> ~ <csv>", "<csv> [be] [used] (as|for) <witness-disk>"]
-    unless: ["<witness-disk> (,|with)"]
-    matches: ["Can the disk witness be on a CSV in a SQL 2022 FCI?"]
   share-on-own-node:
     name: databases on a share of the node itself
     phrases: ["(file server [(cluster|role)]|sofs) {=~} on same [cluster] (node|server|machine)", "loop-back [unc] [(path|share)]"]
@@ -74,3 +69,7 @@ phrases:
     when: {workload.topology: failover-cluster-instance, nodes.cloud: azure}
     uses: availability-zones
   - {say: ["(smb|samba) <share>"], when: {nodes.os.release: {family: [rhel, sles, ubuntu]}}, unless: [<not-for-databases>], uses: smb-storage}
+  - say: ["<witness-disk> ~ <csv>", "<csv> [be] [used] (as|for) <witness-disk>"]
+    unless: ["<witness-disk> (,|with)"]
+    uses: csv-as-witness
+    matches: ["Can the disk witness be on a CSV in a SQL 2022 FCI?"]

@@ -87,6 +87,7 @@ topics:
 phrases:
   # The property, and the devices.
   - {say: ["<fencing> [enabled [true]]"], sets: {cluster.fencing_enabled: true}}
+  - {say: ["<fencing> (disabled!|deactivated!)"], sets: {cluster.fencing_enabled: false}}
   - {say: ["<fencing> {=... <fencing> enabled [~] false}"], sets: {}}
   - {say: ["<fencing> enabled [(is|was)] [(set|left)] [(to|at)] false", "<fencing> ... (turn|switch) it off"], sets: {cluster.fencing_enabled: false}}
   - {say: ["startup-fencing [true]"], sets: {cluster.startup_fencing: true}}
