@@ -65,7 +65,9 @@ parts:
         failed: Storage traffic of Azure Local needs 10 Gbit/s.
         fix: Connect the machines at 10 Gbit/s or more.
       # Microsoft's pages disagree about four machines.
-      - uses: switchless-storage-network
+      - {uses: switchless-storage-network, applies: {count: {nodes: {at_most: 3}}}, provided: there are at most three machines}
+      - id: machines-without-a-switch
+        uses: switchless-storage-network
         applies: {not: {all: [{count: {nodes: {at_least: 4}}}, {count: {nodes: {at_most: 4}}}]}}
         requires: {count: {nodes: {at_most: 3}}}
         caps: not-supported

@@ -88,8 +88,13 @@ parts:
         caps: not-supported
         failed: Windows Server 2016 does not deduplicate ReFS.
         fix: Use NTFS, or upgrade the nodes.
-      - {uses: refs, applies: {uses: deduplication}}
-      - {uses: ntfs, applies: {uses: deduplication}}
+      - id: several-tiers
+        uses: [deduplication, mirror-accelerated-parity]
+        caps: not-supported
+        failed: Data Deduplication is not supported on volumes with several tiers.
+        fix: Deduplicate volumes with one tier only.
+      - {id: on-refs, uses: [deduplication, refs], unless_uses: nested-resiliency, provided: every node has the feature and the volume has one tier}
+      - {id: on-ntfs, uses: [deduplication, ntfs], unless_uses: nested-resiliency, provided: every node has the feature and the volume has one tier}
 
   - of: deduplication-workloads.any
     rules:

@@ -87,7 +87,7 @@ phrases:
     when: {nodes.os.release: azure-local}
     unless: ["(hardware|server|machine) (is|are) <long> old"]
     sets: {nodes.os.recent_release: false}
-    matches: [Azure Local with no patches in 9 months]
+    matches: [Azure Local with no patches for 9 months]
   - say:
       - "<patch> [(it|them)] (monthly|quarterly|(last|this|every) (week|month|quarter)|to (current|latest|newest) (release|version|build|update))"
       - "(release|version|build) [that] is [(only|just)] (1|2|3|4|5) month old"

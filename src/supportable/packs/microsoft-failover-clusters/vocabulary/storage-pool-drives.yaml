@@ -94,7 +94,7 @@ topics:
     matches: [S2D 2022 with one JBOD cabled to both servers]
   different-drive-counts:
     name: different numbers of drives in the nodes
-    phrases: [<uneven>]
+    phrases: [<uneven>, "{number} <drive> [,] [(and|but|while)] (other|rest) [<machine>] [(has|have)] [only] {number} {!(<machine>|has|have|are)}"]
     also: ["[than] other"]
   changing-drives:
     name: "drives that are failing, being added or being removed"

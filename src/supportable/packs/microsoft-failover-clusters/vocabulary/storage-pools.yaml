@@ -42,7 +42,7 @@ topics:
     name: speed of the storage network in Gbit/s
     kind: integer
     phrases: ["[(dual|2 x|4 x)] {number} <gigabit>", "[(dual|2 x|4 x)] {number} gb (ethernet|network|nic|link|switch)"]
-    unless: [management]
+    unless: [management, "<gigabit> ... {number} <gigabit>"]
     also: [<nic>, port, network, ethernet, tcp, traffic, dual, redundant, switch, "sfp [28]", interconnect]
   rdma: {name: RDMA by RoCE or iWARP}
   storage-network-without-rdma: {name: a storage network without RDMA}

@@ -34,4 +34,8 @@ phrases:
   - {say: ["{=storage replica [on]} {year}"], release_of: windows}
 
 implied:
+  - when: {uses.storage-replica: true, nodes.os.release: windows-server-2016}
+    sets: {nodes.os.edition: datacenter}
+    because: Storage Replica on Windows Server 2016
+    provided: it is Datacenter edition
   - {when: {uses.storage-replica: true}, tries: {nodes.os.release: windows}}
