@@ -75,7 +75,7 @@ topics:
       - "(same|one|single|share|present|map|zone) {=<lun>} ~ (between|to|by|across|with|from|on|in) <clusters>"
       - "<clusters> ~ (share|access|use|see) [(same|one|single)] {=<lun>}"
     unless: [<witness>]
-    matches: [Can I present a LUN to two clusters on Windows Server 2022?]
+    matches: ["Can I present a LUN to two clusters on Windows Server 2022?"]
   lun-masking:
     name: LUNs masked or zoned to one cluster
     phrases: ["(zoned|masked|presented) (only|exclusively) to [(this|one)]", lun masking, zoning!, "(own|separate) luns!"]

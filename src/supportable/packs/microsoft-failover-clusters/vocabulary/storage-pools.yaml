@@ -21,7 +21,7 @@ topics:
     name: changing the resiliency of a volume
     phrases: ["(convert|change) ~ [existing] (volume|resiliency|{=(two|three)-way mirror})"]
     near: ["{=(mirror|parity|resiliency|resilience)}"]
-    matches: [Can I convert existing volumes to three-way mirror on S2D 2022?]
+    matches: ["Can I convert existing volumes to three-way mirror on S2D 2022?"]
   removing-pool-node:
     name: removing a node from Storage Spaces Direct
     phrases: ["[permanently] (remove|evict) [one] (node|server|host)"]
