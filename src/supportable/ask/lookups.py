@@ -11,7 +11,7 @@ from supportable.answer.settle import settle
 from supportable.answer.topics import conditions_of, fine_of
 from supportable.ask.combining import REFUSED
 from supportable.ask.reading import System, stated_facts
-from supportable.ask.systems import Engine
+from supportable.ask.systems import SYSTEM, Engine
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment, Item, deployment_of
 from supportable.facts.fact import ABSENT
@@ -73,7 +73,7 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
         not holding
         or unanswered.not_understood
         or not stated <= {*read, *NAMING, *_OF_RELEASES}
-        or any(map(_is_against, (*speaking, *settled.judged)))
+        or any(_is_against(judged, stated) for judged in (*speaking, *settled.judged))
     ):
         return None
     if system.alone and not any(judged.clause.id in system.alone for judged in holding):
@@ -83,6 +83,8 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
     return engine.headed(answer._replace(understood=unanswered.understood, read_on=unanswered.read_on))
 
 
-def _is_against(judged: Judged) -> bool:
-    """Return whether a requirement fails, or a life cycle does not know the release."""
-    return judged.clause.kind == "requirement" and (judged.code == FALSE or (judged.code == UNKNOWN and is_life_cycle(judged.pack)))
+def _is_against(judged: Judged, stated: set[str]) -> bool:
+    """Return whether a requirement fails, or a life cycle does not know the release. That of a system which nobody named does not count."""
+    if judged.clause.kind != "requirement" or judged.code != UNKNOWN:
+        return judged.clause.kind == "requirement" and judged.code == FALSE
+    return is_life_cycle(judged.pack) and (SYSTEM in stated or SYSTEM not in fields_read(judged.clause, judged.pack.matrices))

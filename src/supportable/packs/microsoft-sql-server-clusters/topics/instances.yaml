@@ -39,8 +39,7 @@ parts:
         caps: not-supported
         failed: An instance over several subnets mixes AND and OR dependencies of its addresses.
         fix: Keep one address for each subnet, joined by OR.
-      - id: several-addresses-in-a-subnet
-        uses: [several-addresses-in-a-subnet, several-subnets]
+      - uses: several-addresses-in-a-subnet
         caps: not-supported
         failed: An instance over several subnets has two addresses in one of them.
         fix: Keep one address for each subnet.

@@ -4,15 +4,13 @@ parts:
     rules:
       - id: windows-11
         uses: windows-client
-        applies: {uses.windows-client: 11}
-        requires: {workload.release: {at_least: sql-server-2017}}
+        applies: {uses.windows-client: 11, workload.release: {below: sql-server-2017}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 11."
         fix: Change the release of one of the two.
       - id: windows-10
         uses: windows-client
-        applies: {uses.windows-client: 10}
-        requires: {workload.release: {at_least: sql-server-2012}}
+        applies: {uses.windows-client: 10, workload.release: {below: sql-server-2012}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 10."
         fix: Change the release of one of the two.
@@ -24,7 +22,9 @@ parts:
         fix: Change the release of one of the two.
       - id: in-support
         uses: windows-client
-        applies: {uses.windows-client: [10, 11], cluster.service: none}
+        applies:
+          cluster.service: none
+          any: [{uses.windows-client: 10, workload.release: {at_least: sql-server-2012}}, {uses.windows-client: 11, workload.release: {at_least: sql-server-2017}}]
         provided: it is Standard, Developer or Express edition, this Windows is in support and both are up to date
 
   - of: sql-server-2016-requirements.x64-and-servers

@@ -127,7 +127,7 @@ topics:
     sets: {workload.production: true}
 
 phrases:
-  - {say: ["{number} <cores> {!(per|each)}", "{number} <cores> (per|each) <machine>"], uses: cores, unless: [<other-services>, "x {number} <cores>"], also: [<of-scale>]}
+  - {say: ["{!{year}} {number} <cores> {!(per|each)}", "{number} <cores> (per|each) <machine>"], uses: cores, unless: [<other-services>, "x {number} <cores>"], also: [<of-scale>]}
   - {say: [<memory>], uses: memory-gb, unless: [<other-services>], also: [<of-scale>]}
   - say: ["{gb} {=[of] <database>}", "{=<database> ~ [size] ~} {gb}"]
     uses: database-size-gb

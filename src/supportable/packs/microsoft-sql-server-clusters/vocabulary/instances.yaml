@@ -23,6 +23,7 @@ topics:
     clustered: true
     when: {workload.topology: {is_not: availability-group}, cluster.service: {is_not: pacemaker}}
     unless: [<in-common>, "(clusters!|csv|shared volume)"]
+    implies: {workload.topology: failover-cluster-instance}
     also: ["(named|own (ip [address]|network name))"]
     matches: [12 instances in a SQL 2019 cluster]
   named-instances:
@@ -39,7 +40,7 @@ topics:
     phrases: ["(share|use|reuse|on) (same|one|single|existing) [(clustered|cluster|shared)] <disk> [letter]", "share! <disk>"]
     near: ["(instances!|fcis!|(second|another) {names} (instance|<fci>))"]
     clustered: true
-    unless: ["(csv|shared volume|nodes (share|use)|each|own|tempdb|binaries|witness|quorum)"]
+    unless: ["(csv|shared! volume|nodes! (share|use)|each|own|tempdb|binaries|witness|quorum)"]
     also: [two]
     matches: ["Can a second SQL 2019 FCI use the same LUN?"]
   instance-beside-clustered-instance:
@@ -59,9 +60,9 @@ topics:
     name: AND and OR dependencies of IP addresses
     phrases: ["[<different>] (and [(and|with)] or|or [(and|with)] and) dependency"]
   several-addresses-in-a-subnet:
-    name: several IP addresses in one subnet
+    name: several IP addresses in one subnet of a multi-subnet instance
     phrases: ["<several> (ips|[ip] address) (~ (same|one)|per|in each) subnet"]
-    near: [<subnets>]
+    near: ["{=<subnets>}"]
   windows-and-linux-nodes:
     name: nodes with Windows and with Linux in one instance
     phrases: ["windows [node] and [one] linux node", "linux [node] and [one] windows node"]
@@ -106,9 +107,10 @@ phrases:
     uses: changing-domain
     when: {workload.topology: failover-cluster-instance}
     also: ["(move|migrate|without reinstall)"]
-  - say: ["one <machine> [is] in {=...} domain {=[,] and} (one|other|another) [<machine>] [is] in {!(same|that|this|it)} {=...} domain {!controller}"]
+  - say: ["{=one <machine> [is] in ...} domain {=... (one|other|another) [<machine>] [is] in {!(same|that|this|it)} ...} domain {!controller}"]
     clustered: true
     unless: ["(witness|client|application|account|user)"]
+    also: ["([forest] trust|two domains|partner)"]
     differ: {nodes.domain: [one domain, another domain]}
   - say: [<subnets>, "one (ip [address]|address) (per|(in|for) each) subnet"]
     uses: several-subnets

@@ -125,6 +125,10 @@ phrases:
   - {say: ["nested [(virtualization|vm)]"], uses: nested-virtualisation, implies: {nodes.virtual: true}}
   - {say: ["(prod|production)"], near: ["{=(nested|(one|single|same|that) {names} (host|hypervisor))}"], unless: ["(non-prod|non-production|pre-prod|not|test|lab|dev|later|before)"], sets: {workload.production: true}}
   - {say: ["hyper-v (replica|replication)"], unless: ["(cluster|wsfc|fci|node|ag|availability group)"], sets: {nodes.replicated_by_hypervisor: true, nodes.hypervisor: hyper-v, cluster.service: none}}
+  - say: ["[replicate [(with|by)]] hyper-v (replica|replication)"]
+    near: ["{=(cluster|wsfc|fci|node|ag|availability group)}"]
+    sets: {nodes.replicated_by_hypervisor: true, nodes.hypervisor: hyper-v}
+  - {say: ["[sios] data-keeper"], when: {nodes.cloud: none}, unknown: true}
   - {say: ["[(google|gcp) [cloud]] compute engine"], sets: {nodes.cloud: google-cloud, nodes.virtual: true}}
   - {say: ["[azure] elastic san"], sets: {cluster.shared_storage: azure-elastic-san, nodes.cloud: azure}}
   - {say: ["[azure] premium (file share|files|share)", azure files premium], sets: {cluster.shared_storage: azure-premium-file-share, nodes.cloud: azure}}
@@ -141,10 +145,16 @@ phrases:
     sets: {nodes.hypervisor_validated: true, nodes.virtual: true}
     implies: {nodes.hypervisor: other}
     also: [third-party]
+  - {say: ["svvp <validated>"], near: ["{=is [(this|their)] hypervisor ... svvp}"], when: {nodes.hypervisor: none}, unless: ["(which|that) is"], unknown: true}
   - {say: ["(which|that) is svvp <validated>"], when: {nodes.hypervisor: {present: true}}, sets: {nodes.hypervisor_validated: true}}
 
   - {say: ["rolling <upgrade>"], clustered: true, unless: ["(os|operating system|cluster) rolling", "{nodes.os.release} ... {nodes.os.release}"], sets: {cluster.rolling_upgrade: workload}, also: ["(downtime|old|upgrade|patch)"]}
   - {say: ["(database engine [only]|engine only|[amd] epyc|[intel] xeon)"], sets: {}}
+  - say: ["(esu|extended security update) [(license|subscription)]"]
+    when: {workload.release: {at_most: sql-server-2016}}
+    unless: ["{nodes.os.release} ~ (esu|extended security)", "(esu|extended security update) for (windows|os)"]
+    sets: {workload.extended_support: extended-security-updates}
+    denied: {workload.extended_support: none}
   - {say: ["(newer|later|latest) <cu> (are|is) (recommended|available|out)"], sets: {}}
   - say: ["(after|past|beyond|out of|despite) [end of] mainstream [support] [(ended|has ended)]", "mainstream [support] [(has|is)] (ended|over|expired)", "only [(in|on)] extended support"]
     near: ["still [(be|get|have)] (supported|covered|in support)"]

@@ -35,7 +35,7 @@ topics:
     also: [<files>]
   storage-on-scale-out-file-server:
     name: database files on a Scale-Out File Server
-    phrases: ["(on|to|use|with) [(separate|dedicated)] (sofs|scale-out file server)"]
+    phrases: ["(sofs|scale-out file server)"]
     unless: ["(same|witness)"]
     also: ["(separate|other|dedicated|different) (machine|node|server|hardware|cluster)", <files>]
   mapped-drives:
