@@ -44,6 +44,7 @@ topics:
   lagged-copy:
     name: a lagged database copy
     phrases: ["lagged! [<database>] [copy]"]
+    unless: ["(month|year|quarter)"]
     implies: {workload.topology: database-availability-group}
     also: [<lagging>]
   replay-lag-days:
@@ -62,7 +63,12 @@ topics:
 
 phrases:
   - {say: ["{=<lag> ...} {days} and {days}"], sets: {uses.replay-lag-days: $1 + $2}, implies: {workload.topology: database-availability-group}}
-  - {say: ["{=<lag> [copy]} (by|of) month"], sets: {uses.replay-lag-days: 30}, implies: {workload.topology: database-availability-group}}
+  - say: ["{=<lag> ...} (by|of|for) month", "month {=(lag|delay)}"]
+    near: [<lag>]
+    unless: ["{number} month"]
+    sets: {uses.replay-lag-days: 30}
+    implies: {workload.topology: database-availability-group}
+    also: [<lagging>]
 
   # Only a DAG has several copies of a database, and these commands.
   - say: ["{number} [(highly available|ha)] [<database>] copies! [(per|of (each|every)) <database>]"]
@@ -72,7 +78,7 @@ phrases:
     implies: {workload.topology: database-availability-group}
   - say: ["(passive|second|third|fourth|other|every|<database>) copy"]
     when: {not: {workload.release: {at_most: "2007"}}}
-    unless: ["(stand-alone|shadow|back-up|license|lag)"]
+    unless: ["(stand-alone|shadow|back-up|license)"]
     implies: {workload.topology: database-availability-group}
 
   # What one server mounts are copies of different databases.

@@ -5,7 +5,7 @@ terms:
   cu: "(cu|cumulative update)"
   coexisting: "(co-exist|co-existence|alongside|side-by-side|next to|together|introduce|migrate|migration|org|organization|environment|(same|existing) (forest|domain)|still (have|run))"
   moving: "(move [mailbox]|mailbox|during|temporary|temporarily|old|legacy|same|forest|<coexisting>)"
-  over: "((over [top of]|on top of) {={workload.release}}|mode upgrade)"
+  like-an-update: "((like|as) [(normal|regular)] (cu|update)|same (server|hardware)|straight|setup)"
 
 topics:
   beside-service-pack: {name: service pack of the other release, kind: integer}
@@ -65,11 +65,16 @@ pairs:
       workload.update_rollup: uses.beside-update-rollup
     also: [<moving>]
   - pair: workload.release
-    near: ["(<upgrade>|<over>)"]
-    unless: ["(new (server|<vm>|hardware)|co-exist|co-existence|down-grade|via|back to)"]
-    keeps: newer
+    near: [<upgrade>]
+    unless: ["(new (server|<vm>|hardware)|co-exist|co-existence|via)"]
+    keeps: target
     other: {workload.release: uses.upgrade-from, workload.cumulative_update: uses.upgrade-from-cumulative-update}
-    also: ["((like|as) [(normal|regular)] (cu|update)|same (server|hardware)|straight|setup)"]
+    also: [<like-an-update>]
+  - pair: workload.release
+    near: ["(over [top of]|on top of|mode upgrade on) {={workload.release}}"]
+    keeps: first
+    other: {workload.release: uses.upgrade-from, workload.cumulative_update: uses.upgrade-from-cumulative-update}
+    also: [<like-an-update>]
   - pair: workload.release
     near: [<coexisting>]
     unless:
