@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names.understanding import Understood
-from supportable.facts.fact import Value, _Absent
+from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Template, first_words
 from supportable.language.tokens import COMMA, STOP, Token
@@ -138,7 +138,7 @@ class Text:
         name, (field, _, wanted) = self.name_at.get(place), slot.partition("=")
         if name is None or name.first != place:
             return None
-        values = [meaning[field] for meaning in (*name.meanings, name.implied) if field in meaning]
+        values = [meaning[field] for meaning in (*name.meanings, name.implied) if meaning.get(field, ABSENT) is not ABSENT]
         values = [
             value for value in values if not wanted or wanted == value or (FIELDS[field].ordered and wanted == family_of(value, field))
         ]
