@@ -27,7 +27,7 @@ topics:
     phrases: ["(2|both|multiple|second|active and passive) [<database>] copy [of [(same|one|each)] {names} [mailbox] <database>] [be] on (same|one|single) <member>"]
     unless: ["(different <database>|other|third)"]
     implies: {workload.topology: database-availability-group}
-    matches: [Can Exchange SE keep two copies of the same database on one server?]
+    matches: ["Can Exchange SE keep two copies of the same database on one server?"]
   copies-on-separate-members:
     name: copies of a database on different members
     phrases: ["{=copy ... (on|across|over)} [{number}] (different|separate) {=<member>}"]

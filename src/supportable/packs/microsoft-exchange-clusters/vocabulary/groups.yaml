@@ -74,7 +74,7 @@ topics:
     phrases: ["{number} (char|character)"]
     near: [<naming>]
     also: ["(name|call|unique|forest|long|netbios)"]
-    matches: [Can an Exchange SE DAG name have 12 characters?]
+    matches: ["Can an Exchange SE DAG name have 12 characters?"]
   duplicate-dag-name:
     name: two DAGs of a forest with one name
     phrases: [same name]
@@ -169,7 +169,7 @@ phrases:
       - "(<that-cluster>|cluster (that|of|under)) ... (for|run|host|carry) <other-role>"
     unless: ["(<witness>|dag [member] <vm>|(host|hyper-v|vsphere|vmware|esxi) cluster)"]
     sets: {cluster.used_only_by_dag: false}
-    matches: [Can we add a file server role to the cluster under our Exchange SE DAG?]
+    matches: ["Can we add a file server role to the cluster under our Exchange SE DAG?"]
   - say: ["dac [mode]", "datacenter activation coordination [mode]", "[datacenteractivationmode [to]] dagonly"]
     sets: {cluster.dac_mode: true}
     also: ["(split-brain|switch-over)"]

@@ -50,7 +50,7 @@ topics:
     near: [<witness>, <several-dags>]
     unless: ["(same|one|single) (<folder>|witness share|witnessdirectory)", "<member> ... <witness>"]
     also: ["(<several>|same|another|single)"]
-    matches: [Can two Exchange SE DAGs share a witness server?]
+    matches: ["Can two Exchange SE DAGs share a witness server?"]
   shared-witness-directory:
     name: one witness directory for several DAGs
     phrases: ["(same|one|single) (<folder>|witnessdirectory)"]

@@ -61,7 +61,7 @@ topics:
     name: restricted traffic between Exchange servers or to domain controllers
     phrases: ["(firewall|(restrict|block|limit) ~ (port|traffic)) between [... <dc>]"]
     unless: ["(edge|client|internet|user|online|365|balancer|<witness>|any any|all ports)"]
-    matches: [Can we put a firewall between Exchange SE and the domain controllers?]
+    matches: ["Can we put a firewall between Exchange SE and the domain controllers?"]
   tls-1-3: {name: TLS 1.3, phrases: [tls 1.3], unless: [smtp]}
   wildcard-certificate: {name: a wildcard certificate, phrases: ["wildcard [(ssl|tls)] (cert|certificate)"]}
   extended-protection:

@@ -21,7 +21,7 @@ topics:
       - "<edge> ~ on {names} (mailbox (server|role)|{={workload.topology}} member)"
       - "<edge> ... [mailbox [role]] ... <same-server>"
     also: ["mailbox [role]"]
-    matches: [Can I install the Edge role on an Exchange SE Mailbox server?]
+    matches: ["Can I install the Edge role on an Exchange SE Mailbox server?"]
   exchange-os-upgrade:
     name: an in-place upgrade of Windows under Exchange
     phrases:

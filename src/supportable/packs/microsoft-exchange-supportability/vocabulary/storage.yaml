@@ -84,7 +84,7 @@ phrases:
     also: ["([full disk] (encrypt|encryption)|at rest|tpm)"]
   - say: ["<program> ~ [(installed|formatted)] ~ refs", "refs ~ <program> {!~ ntfs}", "{=install {names}} (on|to) refs"]
     sets: {nodes.program_file_system: refs}
-    matches: [Can the Exchange SE binaries be on ReFS?]
+    matches: ["Can the Exchange SE binaries be on ReFS?"]
   - {say: [refs], uses: refs, also: ["(<files>|{number} (k|kb))"]}
   - say:
       - "{gb} {names} <mailbox-database> {!<disk>}"
@@ -92,7 +92,7 @@ phrases:
     unless: [mbr]
     uses: database-size-gb
     also: ["(grow|maximum)"]
-    matches: [Can an Exchange SE database reach 12 TB?]
+    matches: ["Can an Exchange SE database reach 12 TB?"]
 
   - say: [<nas>]
     when: {not: {workload.release: "2007"}}
