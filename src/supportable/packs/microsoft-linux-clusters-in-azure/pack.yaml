@@ -12,6 +12,10 @@ tiers:
     label: the cluster software is supported by its maker, not by Microsoft
     level: limited
     why: Microsoft refuses support for the high availability configuration, and for nothing else.
+  - id: requirement-not-met
+    label: a stated requirement is not met; the document names no grade
+    level: limited
+    why: Some requirements are stated without saying what becomes of support, so "not supported" is not put into the documents' mouths.
   - id: not-supported
     label: not supported
     level: unsupported

@@ -1,13 +1,18 @@
 pack: red-hat-rhel-minor-releases
 issuer: red-hat
 subject: Until when each minor release of Red Hat Enterprise Linux gets fixes
+life_cycle: true
 revision: "2026-12-25"
 
 tiers:
   - id: gets-fixes
     label: gets fixes
     level: full
-    why: The data gives days and no grades, so it lowers no verdict.
+    why: The data gives days and no grades, so it lowers no verdict unless fixes for the minor release are asked for.
+  - id: no-more-fixes
+    label: the minor release gets no more fixes
+    level: limited
+    why: A minor release without fixes still belongs to a major release that is in support.
 
 documents:
   - id: rhel-roadmap

@@ -1,0 +1,26 @@
+# Clusters of Linux on vSphere and vSAN.
+parts:
+  - of: kb326919.in-short
+    rules:
+      - uses: vsphere-shared-disks
+        applies: {count: {nodes: {at_least: 6}}}
+        caps: not-listed
+        failed: More than five nodes share disks of vSphere.
+        fix: Use at most five nodes.
+      - uses: production-on-one-host
+        caps: not-listed
+        failed: VMware advises against all nodes on one host, and rules it out for production.
+        fix: Keep the nodes on different hosts.
+      - uses: lsi-for-shared-disks
+        caps: not-listed
+        failed: The controller of the shared disks is not VMware Paravirtual.
+        fix: Attach them to a Paravirtual controller.
+  - of: kb326919.protocols
+    rules:
+      - {uses: san}
+  - of: kb326781.multi-writer
+    rules:
+      - uses: multi-writer-disk-operations
+        caps: not-supported
+        failed: Multi-writer disks allow no snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or growing online.
+        fix: Make the shared disks independent and persistent, and shut the nodes down to move or grow them.

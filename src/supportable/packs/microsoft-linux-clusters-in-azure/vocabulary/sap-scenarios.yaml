@@ -1,0 +1,30 @@
+# Words about SAP on virtual machines of Azure.
+
+context: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], nodes.cloud: azure}
+
+topics:
+  several-sids:
+    name: several SAP systems (SIDs) in one cluster
+    phrases: [multi-sid, mcos, "(several|multiple) (sids!|sap systems!)"]
+  sids:
+    name: SAP systems (SIDs) in one cluster
+    kind: integer
+    phrases: ["{!one!} {number} (sids!|sap systems!)"]
+  azure-site-recovery:
+    name: Azure Site Recovery
+    phrases: ["(asr|site recovery)"]
+  azure-netapp-files:
+    name: Azure NetApp Files
+    phrases: ["(anf|netapp files!)"]
+  sap-shares-on-azure-files:
+    name: the shares of SAP central services on Azure Files
+    phrases: ["{=azure} files! [nfs]", "nfs {=~ azure files!}"]
+    unless: [hdd]
+    also: ["(share|sapmnt)"]
+  oracle-database-under-sap:
+    name: Oracle Database under SAP
+    phrases: ["{workload.product=oracle-database}"]
+    when: {nodes.os.release: {family: [rhel, sles]}}
+
+phrases:
+  - {say: ["[sios] data-keeper"], unless: [sql], uses: datakeeper}
