@@ -90,6 +90,7 @@ phrases:
   - {say: ["<fencing> (disabled!|deactivated!)"], sets: {cluster.fencing_enabled: false}}
   - {say: ["<fencing> {=... <fencing> enabled [~] false}"], sets: {}}
   - {say: ["<fencing> enabled [(is|was)] [(set|left)] [(to|at)] false", "<fencing> ... (turn|switch) it off"], sets: {cluster.fencing_enabled: false}}
+  - {say: ["<no> <fencing>", "<fencing> aus"], sets: {cluster.fencing_enabled: false}}
   - {say: ["startup-fencing [true]"], sets: {cluster.startup_fencing: true}}
   - say: [<agent>, <scsi>, <device>, "<bmc> [[based] <fencing>]", "(power|bmc|hardware) [based] fencing"]
     sets: {cluster.fencing_devices: 1}

@@ -27,6 +27,7 @@ topics:
     also: ["(vpc|only|no resource)"]
 
 phrases:
+  - {say: ["{number} z vm guest"], sets: {nodes: $1, nodes.hypervisor: z-vm}}
   - say: ["[(two|three|different|several|multiple)] (availability zones!|azs!)", multi-az]
     unless: ["(regions!|awsvip|gfs)"]
     when: {cluster.service: pacemaker, nodes.cloud: aws, workload.product: {is_not: sql-server}}

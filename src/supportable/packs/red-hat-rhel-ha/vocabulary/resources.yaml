@@ -67,6 +67,7 @@ topics:
 
 phrases:
   - {say: [corosync conf, "pcs (cluster setup|property set)", "crm (configure [property]|cluster init)"], sets: {cluster.service: pacemaker}, also: ["(totem|section)"]}
+  - {say: ["[(on|in)] one node {={names} [(production|test)] cluster}"], when: {cluster.service: pacemaker}, sets: {nodes: 1}}
   - {say: ["(16|32) <node> {=(limit|maximum)}"], near: [<remote>], sets: {}}
   # No document of Red Hat that was read speaks of SUSE's tools.
   - {say: ["(crmsh|crm shell|hawk [2])"], near: ["{nodes.os.release=rhel}"], unless: ["{nodes.os.release=sles}"], unknown: true}

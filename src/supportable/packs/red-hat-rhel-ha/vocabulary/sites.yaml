@@ -16,7 +16,7 @@ topics:
     also: ["(<beside-sites>|arbitrator|automatic|automatically)"]
   manual-site-failover:
     name: a cluster at each site, with failover by hand
-    phrases: [<by-hand>, <sites>, "two [(separate|independent)] {names} clusters!"]
+    phrases: [<by-hand>, <sites>, "two [(separate|independent)] {=...} clusters!"]
     near: [clusters!, <by-hand>, "(<site>|dr)"]
     unless: ["(booth|geo|stretch|automatic|gfs|fence|stonith)"]
     when: {nodes.os.release: {family: rhel}}

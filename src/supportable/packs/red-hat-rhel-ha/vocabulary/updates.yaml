@@ -52,7 +52,7 @@ phrases:
     unless: [<rolling>, add]
     reads_as: rolling
   - {say: [leapp], sets: {}}
-  - {say: ["{=to} (7|8|9|10) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(upgrade|leapp|in-place)"], when: {nodes.os.release: {family: rhel}}, release_of: {nodes.os.release: rhel}}
+  - {say: ["{=to} (7|8|9|10) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(upgrade|leapp|in-place)"], when: {nodes.os.release: {family: rhel}}, release_of: rhel}
 
 pairs:
   - pair: nodes.os.release

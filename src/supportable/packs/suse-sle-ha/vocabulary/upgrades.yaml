@@ -35,8 +35,7 @@ topics:
 
 phrases:
   - {say: ["skip (service pack|sp! {!{number}})"], unless: [<rolling>], sets: {uses.skipped-service-packs: 1}, also: [upgrade]}
-  - {say: ["{=to} (15|16|16.0) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(<upgrading>|<rolling>)"], release_of: {nodes.os.release: sles}}
-  - {say: ["(12|15) {=sp {number}}"], release_of: {nodes.os.release: sles}}
+  - {say: ["{=to} (15|16|16.0) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(<upgrading>|<rolling>)"], release_of: sles}
   # SUSE allows two service packs side by side only while an upgrade lasts.
   - say: ["(for|take|last|over|wait) [(about|around)] <long>", "<long> (later|ago)", ever since, "no upgrade [is] (planned|scheduled|in sight)"]
     near: ["{=sp {number} ... sp {number}}"]
