@@ -134,7 +134,7 @@ phrases:
     also: ["(management (board|card)|other)"]
 
   # SBD
-  - say: ["sbd [(watchdog|fencing!)]", "(fence|external) sbd", <sbd-disk>]
+  - say: ["sbd [(watchdog|fencing!)]", "(fence|external) sbd", <sbd-disk>, sbd only]
     sets: {cluster.sbd: true}
     denied: {cluster.sbd: false, cluster.watchdog_fencing: false}
     also: [<beside-sbd>]
@@ -162,8 +162,8 @@ phrases:
     sets: {cluster.sbd: true, cluster.sbd_devices: $1}
     also: [<beside-sbd>]
   - say:
-      - "<sbd> {names} [{=(be|is|are|sit|live|lie|placed|put)}] (on [top of]|in|into|onto|under|inside|be|is|part of|(backed|managed|mirrored|replicated) (by|with|via)) <layer>"
-      - "(mirror|replicate) <sbd> (with|by|via|using|in) <layer>"
+      - "<sbd> [{=(of|for|in|on) {names} cluster}] {names} [{=[(be|is|are)] [(sit|live|lie|placed|put|created|stored)]}] (on [top of]|in|into|onto|under|inside|be|is|part of|(backed|managed|mirrored|replicated) (by|with|via)) <layer>"
+      - "(mirror|replicate) [(disk|device|lun) (for|of)] <sbd> (with|by|via|using|in) <layer>"
       - "<layer> [(acceptable|ok|supported|allowed|be used)] (as|for) <sbd>"
     sets: {cluster.sbd: true, cluster.sbd_disk_plain: false}
     implies: {cluster.sbd_devices: 1}

@@ -8,6 +8,7 @@ terms:
   samba: "(samba|cifs|smb)"
   exported: "[(export|share)] [(via|over|by|with|through|as)]"
   on-all: "(active active|(both|all|several|multiple) nodes!|simultaneously|same time)"
+  for-data: "(for [(application|database)] data|on (another|separate) (lun|disk))"
   leaving: "(migrate|migration|from|replace|instead)"
 
 topics:
@@ -20,7 +21,7 @@ topics:
   cluster-lvm:
     name: shared LVM volumes
     phrases: ["[(ha|shared!|cluster|clustered!)] lvm [volume [group]]"]
-    unless: [snapshot]
+    unless: [snapshot, sbd]
     when: {cluster.service: pacemaker, workload.product: {is_not: sql-server}}
     also: ["(logical|volume|group|exclusive|exclusively|activate|activation|san|lun|[application] data)"]
   lvm-activate:
@@ -45,11 +46,12 @@ topics:
   filesystem-resource:
     name: a file system that the Filesystem resource agent mounts on one node
     phrases: ["(xfs|ext4) [file-system]", nfs mount, "file-system resource [agent]"]
-    unless: ["(gfs|<on-all>)", "sbd ~ (xfs|ext4)"]
+    unless: ["(gfs|<on-all>)", sbd]
     when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, workload.product: {is_not: sql-server}}
   drbd:
     name: DRBD
     phrases: [drbd]
+    unless: [sbd]
     when: {nodes.os.release: {family: [rhel, sles]}, workload.product: {is_not: sap-hana}}
     implies: {cluster.service: pacemaker}
     also: ["(replicate|replication|mirror|data)"]
@@ -104,6 +106,14 @@ topics:
     unless: [<ram>]
 
 phrases:
+  # Beside SBD these count only where they hold the data: they may be meant for the disk of SBD.
+  - {say: ["[(ha|shared!|cluster|clustered!)] lvm [volume [group]]"], near: ["{=sbd}", <for-data>], unless: [snapshot], when: {workload.product: {is_not: sql-server}}, uses: cluster-lvm}
+  - {say: [drbd], near: ["{=sbd}", <for-data>], when: {workload.product: {is_not: sap-hana}}, uses: drbd}
+  - say: ["(xfs|ext4) [file-system]"]
+    near: ["{=sbd}", <for-data>]
+    unless: ["(gfs|<on-all>)"]
+    when: {nodes.os.release: {family: rhel}, workload.product: {is_not: sql-server}}
+    uses: filesystem-resource
   - {say: ["(dlm|cmirror|clvmd|resilient storage [add-on])"], sets: {cluster.resilient_storage: true}}
   - say: ["(dr|disaster recovery) [(site|cluster|node)]"]
     near: ["{=(gfs|dlm|resilient)}", "{=(single|one) <node>}"]

@@ -86,6 +86,7 @@ topics:
   cluster-md:
     name: Cluster MD
     phrases: ["cluster-md [~ (raid 1|mirror)]"]
+    unless: [sbd]
     implies: {cluster.service: pacemaker}
   cluster-md-raid-10:
     name: RAID 10 of Cluster MD

@@ -36,6 +36,11 @@ topics:
 phrases:
   - {say: ["skip (service pack|sp! {!{number}})"], unless: [<rolling>], sets: {uses.skipped-service-packs: 1}, also: [upgrade]}
   - {say: ["{=to} (15|16|16.0) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(<upgrading>|<rolling>)"], release_of: sles}
+  # SUSE describes a rolling upgrade from one service pack to the next, and says of skipping only that it is supported.
+  - say: ["<rolling> [cluster] [<upgrade>]"]
+    near: ["{=(sp 1 ... sp (3|4|5|6|7)|sp 2 ... sp (4|5|6|7)|sp 3 ... sp (5|6|7)|sp 4 ... sp (6|7)|sp 5 ... sp 7)}"]
+    when: {nodes.os.release: sles-15}
+    unknown: true
   # SUSE allows two service packs side by side only while an upgrade lasts.
   - say: ["(for|take|last|over|wait) [(about|around)] <long>", "<long> (later|ago)", ever since, "no upgrade [is] (planned|scheduled|in sight)"]
     near: ["{=sp {number} ... sp {number}}"]
