@@ -57,10 +57,10 @@ topics:
   network-load-balancing: {name: Network Load Balancing, phrases: ["(nlb|wnlb|network load balancing)"], when: {workload.product: {is_not: sql-server}}, also: [deprecated]}
   network-atc: {name: Network ATC, phrases: [network atc]}
   static-addresses: {name: static IP addresses, phrases: ["static (ip [address]|address)"], when: {workload.product: {is_not: sql-server}}}
-  distributed-network-name: {name: a distributed network name for the cluster, phrases: ["(distributed network name|dnn)"], when: {workload.product: [none, other, hyper-v]}}
-  azure-load-balancer: {name: an Azure load balancer for the cluster's address, phrases: ["([(internal|standard)] load balancer|ilb)"], when: {nodes.cloud: azure, workload.product: {is_not: sql-server}}, also: [behind]}
 
 phrases:
+  - {say: [(distributed network name|dnn)], uses: distributed-network-name, when: {workload.product: [none, other, hyper-v]}}
+  - {say: ['([(internal|standard)] load balancer|ilb)'], uses: azure-load-balancer, when: {nodes.cloud: azure, workload.product: {is_not: sql-server}}, also: [behind]}
   - {say: ["[(only|just)] (single|one) [(physical|flat|cluster)] (<nic>|vnic|network)"], unless: [iscsi], uses: single-nic, also: [<around>]}
   - say: ["((nic|switch embedded) teaming|set! (teaming|team)|teamed (pair|<nic>))", "lbfo [nic] [team]"]
     unless: ["(iscsi|<rdma>|v-switch|virtual switch)"]

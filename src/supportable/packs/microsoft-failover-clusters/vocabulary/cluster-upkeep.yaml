@@ -44,11 +44,6 @@ topics:
     unless: ["(s2d|site|stretch|no shared)"]
     when: {workload.product: {is_not: sql-server}}
   validation-in-production: {name: validating a cluster in production, phrases: ["run <validating>"], near: ["(production|live|online|downtime)"], unless: ["(never|not|<failure>|warning|must|need)"]}
-  cluster-aware-updating:
-    name: Cluster-Aware Updating
-    phrases: [<cau>]
-    when: {workload.product: {is_not: sql-server}}
-    also: ["(patch|update|wsus|(self|remote) updating [mode]|monthly|coordinator|source|schedule)"]
   cau-from-another-domain: {name: a Cluster-Aware Updating coordinator in another domain, phrases: ["(another|different|other|separate) [ad] (domain|forest) {!controller}"], near: [<cau>]}
   other-automatic-updates:
     name: automatic updates by WSUS, Group Policy or Configuration Manager
@@ -92,6 +87,7 @@ topics:
   managed-from-newer-node: {name: managing a cluster from a newer node during a rolling upgrade, phrases: ["from (newer|newest|upgraded) (node|host)"], near: [<mixed>, manage], also: [only]}
 
 phrases:
+  - {say: [<cau>], uses: cluster-aware-updating, when: {workload.product: {is_not: sql-server}}, also: ['(patch|update|wsus|(self|remote) updating [mode]|monthly|coordinator|source|schedule)']}
   - {say: [<validation>, "(persistent reservation|disk arbitration) test"], near: ["{!(no|without|zero)} <failure>"], unless: [<no-failure>], sets: {cluster.validation: failed}}
   - say: [<validation>]
     near: ["(warning|warn|yellow|amber)"]
