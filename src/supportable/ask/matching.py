@@ -156,6 +156,8 @@ class Text:
         # The number in `x64` counts nothing; one after a product may be its version, or not.
         if slot != "year" and name and name.first < place and not any(field.endswith("version") for field in name.meanings[0]):
             return None
+        if slot == "number" and name and len(token.text) == 4:
+            return None
         if slot not in _UNITS:
             return token.number, place + 1
         unit = _UNITS[slot].get(self.tokens[place + 1].stem) if place + 1 < len(self.tokens) else None

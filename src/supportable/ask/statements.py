@@ -151,6 +151,9 @@ def _is_stating(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
 
 def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
     """Return whether a match neither lies inside a longer name nor takes a part of a release; what states nothing may."""
+    if phrase.cue in (DENIES_NEXT, DENIES_PREVIOUS):
+        # `fencing disabled` is a name, and says so itself.
+        return text.name_at.keys().isdisjoint(match.taken)
     if _is_cue(phrase) or phrase.sets == ():
         return True
     for name in {id(name): name for place in match.taken if (name := text.name_at.get(place))}.values():

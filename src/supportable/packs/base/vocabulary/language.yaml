@@ -54,7 +54,7 @@ phrases:
     cue: cluster
 
   - {say: ["{!one!} {number} [x] <counted> <machine> {!{year}}"], sets: {nodes: $1}}
-  - {say: ["{!one!} {number} [x] <counted> <vm>", "{number} x {={nodes.os.release}}"], sets: {nodes: $1}, weak: true}
+  - {say: ["{!one!} {number} [x] <counted> <vm>", "{number} x {=({nodes.os.release}|dell|hpe|lenovo|fujitsu)}"], sets: {nodes: $1}, weak: true}
   - {say: ["{number} x {=...} and {number} x"], sets: {nodes: $1 + $2}}
   - {say: ["single (node|machine|member)", "one node {={names} cluster}"], sets: {nodes: 1}}
   - {say: ["{ordinal} [cluster] <node>"], near: [<joining>], sets: {nodes.in_the_end: $1}}

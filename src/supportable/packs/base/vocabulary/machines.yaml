@@ -47,7 +47,7 @@ phrases:
 
   - {say: ["[ntfs] (compression|compress)"], unless: ["(backup|page|row|network|data) (compression|compress)"], sets: {nodes.data_compressed: true}}
   - {say: ["(dedup|dedupe|deduplication|deduplicate|de-duplication)"], sets: {nodes.data_deduplicated: true}}
-  - {say: ["[address] (by|via|from|per) dhcp", "dhcp [ip] address"], sets: {nodes.address_by_dhcp: true}}
+  - {say: ["[ip] [address] (by|via|from|per) dhcp", "dhcp [ip] address"], sets: {nodes.address_by_dhcp: true}}
   - say: ["[(latency|rtt|round-trip [time]|ping) [(of|is)] [(about|around)]] {number} (ms|millisecond) [of] [network] [(latency|rtt|round-trip [(time|latency)]|apart|away|ping)]"]
     unless: ["(token|timeout)"]
     sets: {cluster.round_trip_ms: $1}

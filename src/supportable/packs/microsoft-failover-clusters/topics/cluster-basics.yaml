@@ -22,12 +22,12 @@ parts:
   - of: new-in-failover-clustering.from-2019
     rules:
       - uses: cluster-sets
-        requires: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
+        requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         caps: not-supported
         failed: Cluster sets came with Windows Server 2019.
         fix: Upgrade the nodes.
       - uses: dtc-on-csv
-        requires: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
+        requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         caps: not-supported
         failed: MSDTC can use a Cluster Shared Volume only from Windows Server 2019 on.
         fix: Give it a disk of its own, or upgrade the nodes.

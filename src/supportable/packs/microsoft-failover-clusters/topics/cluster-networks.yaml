@@ -40,7 +40,7 @@ parts:
   - of: azure-local-comparison.features
     rules:
       - uses: network-atc
-        requires: {some: {nodes: {nodes.os.release: [windows-server-2025, azure-local]}}}
+        requires: {every: {nodes: {nodes.os.release: [windows-server-2025, azure-local]}}}
         caps: not-supported
         failed: Network ATC came with Windows Server 2025.
         fix: Upgrade the nodes.

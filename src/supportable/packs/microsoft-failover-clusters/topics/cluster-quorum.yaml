@@ -22,9 +22,6 @@ parts:
       - {uses: witness-disk-with-letter, caps: not-as-asked, failed: "The witness disk has a drive letter, which the guide advises against.", fix: Remove the letter.}
       - {uses: witness-disk-mb, requires: {uses.witness-disk-mb: {above: 512}}, caps: not-as-asked, failed: The witness disk is no larger than 512 MB., fix: Give it more than 512 MB.}
       - {uses: dedicated-witness-disk}
-  - of: cluster-shared-volumes.no-witness
-    rules:
-      - {uses: witness-disk-on-csv, caps: not-supported, failed: A Cluster Shared Volume cannot be the witness disk., fix: Give the witness a small disk of its own.}
   - of: quorum-witness.storage-account
     rules:
       - uses: cloud-witness-on-other-storage

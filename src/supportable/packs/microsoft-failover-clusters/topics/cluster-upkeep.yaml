@@ -50,10 +50,10 @@ parts:
       - uses: os-upgrade-from
         requires:
           any:
-            - {uses.os-upgrade-from: windows-server-2012-r2, some: {nodes: {nodes.os.release: windows-server-2016}}}
-            - {uses.os-upgrade-from: windows-server-2016, some: {nodes: {nodes.os.release: windows-server-2019}}}
-            - {uses.os-upgrade-from: windows-server-2019, some: {nodes: {nodes.os.release: windows-server-2022}}}
-            - {uses.os-upgrade-from: windows-server-2022, some: {nodes: {nodes.os.release: windows-server-2025}}}
+            - {uses.os-upgrade-from: windows-server-2012-r2, every: {nodes: {nodes.os.release: windows-server-2016}}}
+            - {uses.os-upgrade-from: windows-server-2016, every: {nodes: {nodes.os.release: windows-server-2019}}}
+            - {uses.os-upgrade-from: windows-server-2019, every: {nodes: {nodes.os.release: windows-server-2022}}}
+            - {uses.os-upgrade-from: windows-server-2022, every: {nodes: {nodes.os.release: windows-server-2025}}}
         caps: not-supported
         failed: A cluster is upgraded only to the next release of Windows Server, and from 2012 R2 at the earliest.
         fix: Upgrade one release at a time, or move the workload to a new cluster.
@@ -67,10 +67,10 @@ parts:
       - uses: os-upgrade-from
         requires:
           any:
-            - {uses.os-upgrade-from: [windows-server-2012, windows-server-2012-r2], some: {nodes: {nodes.os.release: windows-server-2016}}}
-            - {uses.os-upgrade-from: [windows-server-2012-r2, windows-server-2016], some: {nodes: {nodes.os.release: windows-server-2019}}}
-            - {uses.os-upgrade-from: [windows-server-2016, windows-server-2019], some: {nodes: {nodes.os.release: windows-server-2022}}}
-            - {uses.os-upgrade-from: {at_least: windows-server-2012-r2, at_most: windows-server-2022}, some: {nodes: {nodes.os.release: windows-server-2025}}}
+            - {uses.os-upgrade-from: [windows-server-2012, windows-server-2012-r2], every: {nodes: {nodes.os.release: windows-server-2016}}}
+            - {uses.os-upgrade-from: [windows-server-2012-r2, windows-server-2016], every: {nodes: {nodes.os.release: windows-server-2019}}}
+            - {uses.os-upgrade-from: [windows-server-2016, windows-server-2019], every: {nodes: {nodes.os.release: windows-server-2022}}}
+            - {uses.os-upgrade-from: {at_least: windows-server-2012-r2, at_most: windows-server-2022}, every: {nodes: {nodes.os.release: windows-server-2025}}}
         caps: not-supported
         failed: Windows Server cannot be upgraded in place over so many releases.
         fix: Upgrade in several steps, or install it anew.

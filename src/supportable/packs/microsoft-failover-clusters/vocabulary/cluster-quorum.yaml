@@ -28,12 +28,9 @@ topics:
     near: [<disk-witness>]
   witness-disk-dynamic: {name: a dynamic disk as the witness, phrases: ["dynamic (disk|volume)"], near: [<disk-witness>], unless: [vhd]}
   witness-disk-fat: {name: a witness disk formatted with FAT, phrases: ["(fat|exfat) [32]"], near: [<disk-witness>]}
-  witness-disk-on-csv:
-    name: a Cluster Shared Volume as the witness disk
-    phrases: ["(csv|cluster shared volume) [(volume|disk)] {=~ (as|be) ~ (<disk-witness>|witness|quorum)}", "{=(<disk-witness>|witness) ~} (on|as|be|to|into|become) [used as] (csv|cluster shared volume)"]
   witness-disk-with-data:
     name: other data on the witness disk
-    phrases: ["<content> {=~ (on|onto|in|to) ~ <disk-witness>}", "{=<disk-witness> ~ (hold|host|contain|keep|store|carry|for|double as) ...} <content>", "<content> {=and (witness|quorum) ... (same|one) <disk>}", "<content> {=<disk> ~ as ~ <disk-witness>}"]
+    phrases: ["<content> {=~ (on|onto|in|to) ~ <disk-witness>}", "{=<disk-witness> ~ (hold|host|contain|keep|store|carry|for|with|be) ...} <content>", "<content> {=and (witness|quorum) ... (same|one) <disk>}", "<content> {=<disk> ~ as ~ <disk-witness>}"]
     unless: ["<no> [other] <content>"]
   witness-disk-with-letter: {name: a drive letter on the witness disk, phrases: ["(with|has|have|assign|give) [it] drive letter"], near: [<disk-witness>]}
   witness-disk-mb:

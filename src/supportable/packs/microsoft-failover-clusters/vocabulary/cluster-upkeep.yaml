@@ -22,8 +22,8 @@ topics:
   restored-without-validation: {name: a restored cluster that was not validated again, phrases: [<not-again>], near: [restore], unless: [<database>]}
   major-change-without-validation:
     name: a new node, adapter, driver or storage without another validation
-    phrases: [<not-again>, "<validating> (was|has|is) (not|never) [been] (run|re-run|repeated|done)", "<validating> [was] skipped"]
-    near: ["<change> [(third|fourth|fifth|new|second)] {names} [cluster] [(fc|storage|network)] <major>|<major> ~ (added|replaced|swapped|updated|changed)"]
+    phrases: [<not-again>, "<validating> (was|has|is) (not|never) [been] (run|re-run|repeated|done)", "<validating> [was] skipped", "<validating> ... (predates|from before|skip (it|that))"]
+    near: ["<change> [(third|fourth|fifth|new|second|{number})] {names} [cluster] [(fc|storage|network)] <major>|<major> ~ (added|replaced|swapped|updated|changed)"]
     unless: [storage test, restore, "(remove|evict) [one] node"]
   minor-change-without-validation:
     name: more memory or processors, a new BIOS or quorum without another validation
@@ -34,7 +34,7 @@ topics:
   validated-after-change:
     name: another validation after a change
     phrases: ["{!be} re-validated!", "validated! again", "(re-ran|re-run|repeated) <validation>", "(ran|run) <validation> (again|afterwards)", "<validation> (was|has been) (re-run|repeated|run again)"]
-    unless: ["<no> ~ (re-run|re-validate|run|repeat|validate)", "{!(no|without)} <failure>", storage test]
+    unless: [skip, "<no> ~ (re-run|re-validate|run|repeat|validate)", "{!(no|without)} <failure>", storage test]
     also: ["(<change>|<major>|pass|clean|cleanly|third|fourth|fifth|restore|backup)"]
   storage-tests-skipped: {name: validation without the storage tests, phrases: ["(skip|omit|without) ~ storage test"], when: {workload.product: {is_not: sql-server}}, unless: ["(new|add)"], also: [<validating>]}
   storage-tests-skipped-for-new-hardware:
@@ -53,7 +53,7 @@ topics:
   different-updates-while-patching:
     name: different updates while the nodes are patched
     phrases: ["<different> <patches>"]
-    near: ["(during|while|temporary|temporarily|briefly|few (day|hour)|window)"]
+    near: ["(during|while|temporary|temporarily|briefly|few (day|hour)|window!)"]
     when: {workload.product: {is_not: sql-server}}
     also: [patch]
   same-patch-levels: {name: the same updates on all nodes, phrases: ["(same|identical) [(os|windows)] [(version|build|edition) and] <patches>"], when: {workload.product: {is_not: sql-server}}}
@@ -74,7 +74,7 @@ topics:
     name: going back to an older release after the functional level was raised
     phrases: [<back>, "(old|older) (node|host|server)", "(add|re-add|join|rejoin) {={nodes.os.release=windows} (node|host|server)}"]
     near: [<level>]
-    unless: [<not-yet>]
+    unless: [<not-yet>, "<level> [(is|of|at)] {number}"]
   rollback-before-functional-level: {name: going back before the functional level is raised, phrases: [<back>], near: [<level>, <not-yet>], also: ["(not|raise|update|upgrade|old)"]}
   functional-level-raised-early:
     name: raising the functional level before all nodes run the new release
@@ -83,11 +83,11 @@ topics:
     unless: [<back>]
   three-releases: {name: three releases of Windows Server in one cluster, phrases: ["three [different] [(windows [server]|os)] (versions!|releases!)"], unless: ["(jump|skip|ahead|behind)"], clustered: true}
   storage-changed-in-mixed-mode: {name: creating or resizing storage during a rolling upgrade, phrases: ["(grow|expand|extend|resize|create|provision) ~ [new] (volume|csv|lun|disk|storage)"], near: [<mixed>]}
-  managed-from-older-node: {name: managing a cluster from an older node during a rolling upgrade, phrases: ["from (old|older) (node|host)"], near: [<mixed>, manage]}
+  managed-from-older-node: {name: managing a cluster from an older node during a rolling upgrade, phrases: ["from (old|older) (node|host)", "{=to {nodes.os.release} ...} from {nodes.os.release=windows} (node|host)"], near: [<mixed>, manage]}
   managed-from-newer-node: {name: managing a cluster from a newer node during a rolling upgrade, phrases: ["from (newer|newest|upgraded) (node|host)"], near: [<mixed>, manage], also: [only]}
 
 phrases:
-  - {say: [<cau>], uses: cluster-aware-updating, when: {workload.product: {is_not: sql-server}}, also: ['(patch|update|wsus|(self|remote) updating [mode]|monthly|coordinator|source|schedule)']}
+  - {say: [<cau>], uses: cluster-aware-updating, cue: cluster, when: {workload.product: {is_not: sql-server}}, also: ['(patch|update|wsus|(self|remote) updating [mode]|monthly|coordinator|source|schedule)']}
   - {say: [<validation>, "(persistent reservation|disk arbitration) test"], near: ["{!(no|without|zero)} <failure>"], unless: [<no-failure>], sets: {cluster.validation: failed}}
   - say: [<validation>]
     near: ["(warning|warn|yellow|amber)"]
@@ -99,11 +99,14 @@ phrases:
     unless: ["(have to|must|need to|without|not) pass", "(with|only) warning"]
     sets: {cluster.validation: passed}
     also: ["(no|without) warning"]
-  - {say: [<validation>], near: [cancel], sets: {cluster.validation: cancelled}}
+  - {say: [<validation>], near: ["(cancelled|canceled)"], sets: {cluster.validation: cancelled}}
   - {say: ["validated! {=[(and|,)] {names} [failover] (cluster|on)}"], unless: ["(svvp|hypervisor|warning|<failure>|be validated|<no> validated)"], sets: {cluster.validation: passed}}
   - {say: ["(never|not|without|no|skip) [(ever|been|ran|run|passing)] ~ <validating> {!(error|fail|failure|warning)}"], unless: ["(svvp|again|after|storage test)"], sets: {cluster.validation: none}}
   - {say: ["<different> <patches>"], when: {workload.product: {is_not: sql-server}}, uses: different-patch-levels}
-  - {say: ["cluster functional level ~ {nodes.os.release=windows}"], unless: ["(forest|domain|raise|update|roll)"], sets: {cluster.functional_level: $1}}
+  - {say: ["[cluster] functional level ~ {nodes.os.release=windows}"], clustered: true, unless: ["(forest|domain|raise|update|roll)"], sets: {cluster.functional_level: $1}}
+  - {say: ["<level> [(is|of|at)] 10"], sets: {cluster.functional_level: windows-server-2019}, implies: {cluster.service: mscs}}
+  - {say: ["<level> [(is|of|at)] 11"], sets: {cluster.functional_level: windows-server-2022}, implies: {cluster.service: mscs}}
+  - {say: ["<level> [(is|of|at)] 12"], sets: {cluster.functional_level: windows-server-2025}, implies: {cluster.service: mscs}}
   - {say: [<level>], unless: ["(forest|domain functional)"], sets: {cluster.service: mscs}, also: ["(raise|update)"]}
   - say: ["(during|while) [we] upgrade", "mixed [os] mode", mid-upgrade, "(half|halfway) upgraded", "(drain|evict) ... (re-install|re-image|rebuild)"]
     clustered: true
