@@ -34,7 +34,8 @@ topics:
     matches: [Can I update the kernel in maintenance mode on a SLES 15 SP7 cluster?]
 
 phrases:
-  - {say: ["skip (service pack|sp! {!{number}})"], unless: [<rolling>], sets: {uses.skipped-service-packs: 1}, also: [upgrade]}
+  - {say: ["skip (service pack|sp!|{nodes.os.service_pack})"], unless: [<rolling>], sets: {uses.skipped-service-packs: 1}, also: [upgrade]}
+  - {say: ["skip {nodes.os.service_pack} and {nodes.os.service_pack}"], unless: [<rolling>], sets: {uses.skipped-service-packs: 2}, also: [upgrade]}
   - {say: ["{=to} (15|16|16.0) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(<upgrading>|<rolling>)"], release_of: sles}
   # SUSE describes a rolling upgrade from one service pack to the next, and says of skipping only that it is supported.
   - say: ["<rolling> [cluster] [<upgrade>]"]
@@ -43,7 +44,7 @@ phrases:
     unknown: true
   # SUSE allows two service packs side by side only while an upgrade lasts.
   - say: ["(for|take|last|over|wait) [(about|around)] <long>", "<long> (later|ago)", ever since, "no upgrade [is] (planned|scheduled|in sight)"]
-    near: ["{=sp {number} ... sp {number}}"]
+    near: ["{=sp ... sp}"]
     sets: {cluster.rolling_upgrade: none}
 
 pairs:
