@@ -12,6 +12,10 @@ tiers:
       The questions and answers on the Fixed Policy call a product within its dates currently supported, in the Mainstream and in the
       Extended phase alike. In the Extended phase there are security updates and paid support, and no design changes; so the phase is
       told as a recommendation and does not lower the level.
+  - id: extended-phase
+    label: Extended Support, with security updates and paid support only
+    level: limited
+    why: It counts only for a deployment that says it relies on mainstream support, which is what the Extended phase lacks.
   - id: product-alone
     label: a problem of the product alone is supported, one of the product together with this operating system is not
     level: limited

@@ -97,3 +97,9 @@ phrases:
     uses: changing-domain
     also: ["(move|migrate|merger|acquisition|old domain|intact|[<no>] (destroy|re-create|rebuild|reinstall) [it])"]
   - {say: ["(anti-virus [software]|virus scanner)"], unless: ["(not|non) cluster-aware"], when: {cluster.service: mscs, workload.product: [none, other, hyper-v, file-server]}, uses: antivirus, also: [cluster-aware]}
+
+implied:
+  - when: {cluster.service: mscs, any: [{uses: dfs-replication}, {uses: stand-alone-dfs-namespace}]}
+    sets: {cluster.shared_volumes: false}
+    because: no Cluster Shared Volume named
+    provided: its files are not on a Cluster Shared Volume
