@@ -152,7 +152,6 @@ implied:
         - uses.automatic-tuning: true
         - {uses.resource-governor: true, workload.release: {at_most: sql-server-2022}}
         - {uses.tde: true, workload.release: {at_most: sql-server-2017}}
-    clustered: false
     sets: {workload.edition: enterprise}
     because: no edition named
     provided: it is Enterprise edition

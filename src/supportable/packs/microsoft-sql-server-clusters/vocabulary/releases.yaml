@@ -4,12 +4,13 @@ context: {workload.product: sql-server}
 terms:
   release: "{workload.release}"
   # The source stands after the target, or before it.
-  source-last: "(<release> ... (from|(taken|made|created) (on|in|with)) <release>|secondary ~ <release> ... primary ~ <release>|<release> secondary ... <release> primary)"
+  source-last: "(<release> ... (from|(taken|made|created) (on|in|with)) <release>|<release> {names} (restore|attach) <release>|secondary ~ <release> ... primary ~ <release>|<release> secondary ... <release> primary)"
   source-first: "(<release> ... (to|on|onto|into|in) [(new|old|older|newer)] [(server|instance)] [(running|of|with)] <release>|from <release> ... <release>|primary ~ <release> ... secondary ~ <release>|<release> primary ... <release> secondary)"
   carried: "(backup|bak|mdf|old|older|newer|straight|taken|made|created|primary|secondary)"
   shipping: "(log-shipping|log-ship|ship [transaction] logs)"
   changing: "(upgrade|downgrade|change|convert|switch)"
   one-machine: "(side-by-side|alongside|co-exist|coexistence|same [windows] (server|machine|box|computer|vm))"
+  counted-things: "(node|replica|instance|<database>|core)"
   of-upgrades: "(skip|jump|hop|intermediate|straight|direct|directly|path|in-place|upgrade)"
 
 topics:
@@ -38,6 +39,13 @@ phrases:
     when: {uses.database-mirroring: true, workload.topology: none}
     near: ["(between|<different>)"]
     uses: different-editions
+  - {say: ["sql [server] 12 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2012}}
+  - {say: ["sql [server] 14 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2014}}
+  - {say: ["sql [server] 16 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2016}}
+  - {say: ["sql [server] 17 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2017}}
+  - {say: ["sql [server] 19 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2019}}
+  - {say: ["sql [server] 22 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2022}}
+  - {say: ["sql [server] 25 {!<counted-things>}"], sets: {workload.product: sql-server, workload.release: sql-server-2025}}
   - {say: ["{=<release>} rtm"], sets: {workload.cumulative_update: 0}, when: {workload.release: {at_least: sql-server-2017}}, unless: [cu, "<release> ... <release>"]}
 
 pairs:

@@ -69,6 +69,8 @@ phrases:
     also: ["(only|just|too)", <files>]
   - {say: ["<no> shared (storage|disk)"], uses: local-disks, when: {workload.topology: failover-cluster-instance}, unless: [<replicating>, "(smb|sofs|s2d|storage spaces direct)"]}
   - {say: ["{number} (k|kb) [(native|physical)] sector [size]", "sector size ~ {number} (k|kb)", "{number} (kn|k native)"], sets: {uses.sector-size-bytes: $1 * 1024}, also: ["(nvme|ssd)"]}
+  - {say: ["{=(<data>|path|share) ~} (localhost|127.0.0.1)"], uses: share-on-own-node, unless: ["(backup|witness|connect)"]}
+  - {say: ["{=((quorum|witness) disk|disk witness) ~} (hold|store|contain)"], unknown: true, weak: true}
   - {say: ["512 (e|n)"], sets: {uses.sector-size-bytes: 512}}
   - {say: ["ntfs {!(compress|compression)}"], uses: ntfs, also: [<files>, "[{number} (k|kb)] (allocation unit|block) [size]"]}
   - {say: [refs], uses: refs, also: [<files>, "[{number} (k|kb)] (allocation unit|block) [size]"]}
