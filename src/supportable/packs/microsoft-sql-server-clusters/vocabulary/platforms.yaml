@@ -67,7 +67,7 @@ topics:
       - "(full|regular|normal|technical|break-fix|product) support"
       - "(performance|fail-over|corruption) (problem|issue|case|ticket)"
       - "(unrelated|not related) to"
-      - "(bug-fix|non-security|slow query|fully (supported|covered)|any [kind of] [support] (case|ticket))"
+      - "([(get|receive)] [any] bug-fix|non-security|slow query|fully (supported|covered)|any [kind of] [support] (case|ticket))"
     when: {workload.extended_support: extended-security-updates}
     unless: ["(caused by|after|since) ~ (esu|update|patch)"]
     matches: ["Do we get bug fixes for SQL 2016 with ESU?"]
