@@ -26,7 +26,7 @@ topics:
     phrases: ["to running!", on fly, "<no> (stopping|downtime)", online]
     near: [add]
     when: {cluster.transport: udpu, nodes.os.release: {family: rhel}}
-    matches: [Can I add a node online to a RHEL 7 cluster with udpu?]
+    matches: ["Can I add a node online to a RHEL 7 cluster with udpu?"]
   corosync-without-pacemaker:
     name: corosync without Pacemaker
     phrases: ["corosync [alone] [on {names}] (without pacemaker|stand-alone)", stand-alone corosync]

@@ -26,7 +26,7 @@ topics:
     near: [<qnetd>]
     unless: ["<node> of"]
     also: ["(single|same|common|central|serve|arbitrate|share|re-use|vote|(different|unique|distinct) [cluster] name|differently named)"]
-    matches: [Can three RHEL 9 clusters share a quorum device?]
+    matches: ["Can three RHEL 9 clusters share a quorum device?"]
   same-cluster-name:
     name: clusters of the same name
     phrases: ["(same|identical) [cluster] name"]

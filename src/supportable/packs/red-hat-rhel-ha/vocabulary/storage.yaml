@@ -88,7 +88,7 @@ topics:
     near: ["{=gfs}", "(mount|share)"]
     unless: ["(nfs|qnetd|q-device|quorum|snapshot)"]
     also: [same]
-    matches: [Can a host outside the cluster mount our GFS2 on RHEL 9?]
+    matches: ["Can a host outside the cluster mount our GFS2 on RHEL 9?"]
   gfs2-in-fstab:
     name: mounting GFS2 from /etc/fstab
     phrases: ["[etc] fstab"]

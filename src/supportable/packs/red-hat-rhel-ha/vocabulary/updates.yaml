@@ -23,7 +23,7 @@ topics:
     unless: ["(<migration>|other node|<rolling>|kpatch|live patch)"]
     implies: {cluster.service: pacemaker}
     also: [package]
-    matches: [Can I patch a RHEL 9 node while the cluster is running?]
+    matches: ["Can I patch a RHEL 9 node while the cluster is running?"]
   updating-stopped-nodes:
     name: updating packages on a node after stopping the cluster on it
     phrases: ["<we-stop> [on [(one|each)] {names} node]"]

@@ -31,7 +31,7 @@ topics:
     near: ["{=(maintenance mode|without stopping|while|active|online|running!)}"]
     unless: ["no (pacemaker|corosync|kernel)", "(i|we|after|first) stop", crm cluster stop]
     implies: {cluster.service: pacemaker}
-    matches: [Can I update the kernel in maintenance mode on a SLES 15 SP7 cluster?]
+    matches: ["Can I update the kernel in maintenance mode on a SLES 15 SP7 cluster?"]
 
 phrases:
   - {say: ["skip (service pack|sp!|{nodes.os.service_pack})"], unless: [<rolling>], sets: {uses.skipped-service-packs: 1}, also: [upgrade]}
@@ -45,6 +45,9 @@ phrases:
   # SUSE allows two service packs side by side only while an upgrade lasts.
   - say: ["(for|take|last|over|wait) [(about|around)] <long>", "<long> (later|ago)", ever since, "no upgrade [is] (planned|scheduled|in sight)"]
     near: ["{=sp ... sp}"]
+    sets: {cluster.rolling_upgrade: none}
+  - say: ["<rolling> [cluster] [<upgrade>]"]
+    near: ["{=sp ... sp}", "{=((take|last|over|wait) [(about|around)] <long>|<long> later)}"]
     sets: {cluster.rolling_upgrade: none}
 
 pairs:
