@@ -66,7 +66,7 @@ def main() -> None:
         more = Path(folder) / "more"
         for copy in range(9):
             for pack in pack_folders():
-                shutil.copytree(pack, more / f"{pack.name}-{copy}")
+                shutil.copytree(pack, more / f"{pack.name}-{copy}", ignore=shutil.ignore_patterns("vocabulary"))
         environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
         environment["SUPPORTABLE_CACHE"] = str(Path(folder) / "cache")
         command = [sys.executable, "-m", "supportable"]

@@ -15,7 +15,7 @@ fields:
     collect: ask the administrator
 
 topics:
-  live-partition-mobility: {name: Live Partition Mobility}
-  concurrent-volume-groups: {name: concurrent volume groups}
-  workload-partitions: {name: workload partitions}
-  powerha-resource-groups: {name: number of PowerHA resource groups, kind: integer}
+  live-partition-mobility: {name: Live Partition Mobility, phrases: ["(live partition mobility|lpm)"], matches: [PowerHA on AIX 7.3 with LPM]}
+  concurrent-volume-groups: {name: concurrent volume groups, phrases: ["concurrent (volume group|vg)"]}
+  workload-partitions: {name: workload partitions, phrases: ["(workload partition|wpar)"]}
+  powerha-resource-groups: {name: number of PowerHA resource groups, kind: integer, phrases: ["{number} resource groups"], when: {cluster.service: powerha}}

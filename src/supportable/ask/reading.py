@@ -124,7 +124,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     if counting or is_single:
         single = next((words for words, facts in said if facts.get("cluster.service") is ABSENT), "")
         seen.append(Listed("nodes", nodes, Source(ASKED, None, read.written(counting.first, counting.last) if counting else single)))
-    seen += [part for words, facts in said for part in _observed(words, facts, nodes)]
+    seen += [part for words, facts in said for part in _observed(words, facts, nodes, implied=(words, facts) in added)]
     seen += [
         part for statement in kinds for part in _observed_kinds(read.written(statement.first, statement.last), statement.differ, nodes)
     ]
@@ -179,11 +179,11 @@ def _stated(found: Sequence[Statement]) -> Iterator[tuple[Statement, Fields]]:
             yield statement, new
 
 
-def _observed(words: str, facts: Fields, nodes: Sequence[str]) -> Iterator[_Seen]:
+def _observed(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) -> Iterator[_Seen]:
     source = Source(ASKED, None, words)
     for field, value in facts.items():
         yield from (Observation(field, value, source, item) for item in _items(field, nodes))
-    yield Words(words, told(facts), tuple(facts.items()), source)
+    yield Words(words, told(facts), tuple(facts.items()), source, implied)
 
 
 def _observed_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_Seen]:

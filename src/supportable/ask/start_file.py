@@ -39,6 +39,7 @@ def start_file(
 ) -> str:
     """Return the file; `examples` are values to show for what is asked. With `partial`, nodes that were not counted stay so."""
     unwritten = [one.words for one in deployment.words if not one.fields and not one.text and one.source.file == ASKED]
+    implied = [words for words in deployment.words if words.implied]
     deployment = _without_what_follows(deployment)
     asked = {field: one.text for one in reversed(questions) for field in one.fields if field in FIELDS}
     nodes = deployment.listing("nodes").items or (Item("node 1", {}, {}), Item("node 2", {}, {}))
@@ -50,6 +51,7 @@ def start_file(
     shown = {field: value for field in asked for value in _likely(field, around)} | dict(examples or {})
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {_text(deployment.name)}"]
     lines += [f"# `{printable(one)}` was not recognised: a check of this file does not judge it." for one in unwritten]
+    lines += [f"# Implied, not stated ({words.words}): {words.text}." for words in implied]
     for group in dict.fromkeys(field.partition(".")[0] for field, of in FIELDS.items() if of.listing is None):
         below = list(_lines(_tree(group, deployment.values, asked, shown), 2))
         known = any(not line.lstrip().startswith("#") for line in below)

@@ -77,13 +77,15 @@ class Unrecognised(NamedTuple):
 class Words(NamedTuple):
     """What somebody typed, and what it was taken for: `text` in names, `fields` by their full names.
 
-    Without `fields` it was not understood; `text` then has the several things that it may mean, if any.
+    Without `fields` it was not understood; `text` then has the several things that it may mean, if any. `implied` words were not typed:
+    they stand for what a question leaves unsaid.
     """
 
     words: str
     text: str
     fields: tuple[tuple[str, Value | _Absent], ...]
     source: Source
+    implied: bool = False
 
 
 class Listed(NamedTuple):

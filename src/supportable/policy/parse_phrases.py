@@ -99,7 +99,7 @@ class _Reader:
         used = _used(parse_topics(entry.get("uses"), problems), sets)
         if kind == "implied" and (sets or used):
             text_of(entry, "because", problems)
-        reads_as = optional_text(entry, "reads_as") or ""
+        reads_as = text_of(entry, "reads_as", problems) if entry.get("reads_as") is not None else ""
         return Phrase(
             place=entry.place,
             say=tuple(self._templates(entry.get("phrases" if kind == "topics" else "say"))),
@@ -175,7 +175,7 @@ class _Reader:
         return Formula(tuple(tuple(int(factor) if factor.isdecimal() else factor for factor in term) for term in terms))
 
     def _family(self, entry: Table) -> tuple[str, str] | None:
-        family = optional_text(entry, "release_of")
+        family = text_of(entry, "release_of", self.problems) if entry.get("release_of") is not None else ""
         field = next((field for field in _RELEASES if family in FIELDS[field].family_names), None)
         if family and field is None:
             known = [name for field in _RELEASES for name in FIELDS[field].family_names]
