@@ -8,6 +8,14 @@ tiers:
     label: as the documents describe it
     level: full
     why: The documents name no grade.
+  - id: not-as-described
+    label: not as the documents describe it; they name no grade
+    level: limited
+    why: The documents advise against it, or describe only another way.
+  - id: ruled-out
+    label: ruled out by the documents
+    level: unsupported
+    why: The documents say that it cannot be done.
   - id: not-possible
     label: cannot be attached
     level: unsupported

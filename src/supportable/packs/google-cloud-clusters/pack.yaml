@@ -8,6 +8,10 @@ tiers:
     label: as the documents describe it
     level: full
     why: The documents name no grade.
+  - id: not-possible
+    label: cannot be attached
+    level: unsupported
+    why: Compute Engine does not attach such a disk.
 
 documents:
   - id: gce-shared-disks

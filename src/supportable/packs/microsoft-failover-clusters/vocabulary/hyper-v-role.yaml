@@ -10,6 +10,7 @@ terms:
   guests-beside-hosts: "(<release> ... <release> <vm>|<release> <vm> ... <release>|on hyper-v ... (inside|s2d in|direct in|cluster in) {names} <vm>)"
   in-guests: "(<application>|<guest-cluster>|<role-in-guests>|<system-in-guests>|<guests-beside-hosts>)"
   beside-hosts: "(<application>|<release> ... <release>)"
+  beyond-hyper-v-server: "(s2d|storage spaces direct|storage replica|dedup|deduplication)"
   other-hypervisor: "(vmware [(vsphere|esxi)]|vsphere|esxi|esx|kvm|proxmox|nutanix|xen)"
   nested: "(hyper-v ... (nested|inside|(in|on) <other-hypervisor>)|nested {names} hyper-v)"
 
@@ -40,7 +41,6 @@ phrases:
 
   # The virtual machines that hosts carry do not make the hosts virtual.
   - {say: ["[(highly available|clustered!)] <vm>"], when: {workload.product: hyper-v}, unless: [<in-guests>, <nested>, "(in|inside) {names} <vm>"], sets: {}}
-  - {say: [<vm>], when: {nodes.os.release: azure-local}, unless: [<in-guests>, nested, "(in|inside) {names} <vm>"], sets: {}}
   - say: ["(physical|bare-metal) {=(server|machine|host|node|hardware)}"]
     when: {any: [{workload.product: hyper-v}, {nodes.os.release: azure-local}]}
     unless: [<in-guests>, nested, mix]
@@ -50,3 +50,22 @@ phrases:
     unless: ["(live-migrate|live-migration) ... from"]
     sets: {}
   - {say: [<other-hypervisor>], when: {workload.product: hyper-v}, unless: [<in-guests>, <nested>], unknown: true}
+
+  - {say: ["[free] hyper-v server 2016"], clustered: true, unless: [<in-guests>, <beyond-hyper-v-server>], sets: {workload.product: hyper-v, nodes.os.release: windows-server-2016}}
+  - {say: ["[free] hyper-v server 2019"], clustered: true, unless: [<in-guests>, <beyond-hyper-v-server>], sets: {workload.product: hyper-v, nodes.os.release: windows-server-2019}}
+  # A print server in a virtual machine that a cluster moves is no role of that cluster.
+  - {say: ["print-server {=~ [highly available] <vm>}"], near: ["{=hyper-v}"], unless: ["(guest cluster|clustered! print|print-server cluster)"], sets: {}}
+  # Services of Azure that hosts use; the hosts do not run there.
+  - {say: ["azure (site recovery|backup|arc|monitor|update manager|migrate)", "{=to} azure {!(local|stack)}"], when: {workload.product: hyper-v}, unknown: true}
+  # What a pool or a file server carries does not make its nodes virtual.
+  - say: ["{=(for|hold|host|store|carry)} vms!"]
+    when: {any: [{cluster.storage_spaces_direct: true}, {workload.topology: scale-out-file-server}]}
+    unless: [<in-guests>, <other-hypervisor>, "(guest|azure|(in|inside|on) vms!)"]
+    sets: {}
+
+implied:
+  # Only hosts of Hyper-V have these.
+  - near: ["{=((v-switch|virtual switch) ... (lbfo|set!|embedded)|(lbfo|set!|embedded) ... (v-switch|virtual switch)|<vm> ... (config|configuration) version)}"]
+    when: {workload.product: none, nodes.hypervisor: none, nodes.os.release: {is_not: azure-local}}
+    sets: {workload.product: hyper-v}
+    because: a feature of Hyper-V

@@ -1,0 +1,73 @@
+# The networks, processors and storage of hosts of Hyper-V, and moving virtual machines between them.
+parts:
+  - of: cluster-rolling-upgrade.no-lbfo
+    rules:
+      - uses: lbfo
+        applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
+        caps: not-supported
+        failed: From Windows Server 2022 on Hyper-V does not support a virtual switch on an LBFO team.
+        fix: Use Switch Embedded Teaming (SET).
+      - uses: nic-teaming
+        applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
+        provided: the virtual switch uses Switch Embedded Teaming, not LBFO
+      - {uses: switch-embedded-teaming}
+      - {uses: virtual-switch}
+
+  - of: clustering-requirements.servers-and-networks
+    rules:
+      - {uses: lbfo, unless_uses: rdma, applies: {workload.product: hyper-v, some: {nodes: {nodes.os.release: {at_most: windows-server-2019}}}}}
+
+  - of: hyper-v-networks.traffic
+    rules:
+      - {uses: converged-networking}
+      - {uses: live-migration-between-clusters}
+
+  - of: hyper-v-processors.one-maker
+    rules:
+      - uses: intel-and-amd-hosts
+        caps: not-supported
+        failed: Running virtual machines cannot move between Intel and AMD processors.
+        fix: Keep one maker in a cluster, and shut a machine down to move it to the other.
+      - {uses: different-processor-generations, provided: the processors are of one maker and the virtual machines use processor compatibility mode}
+      - {uses: processors-of-one-maker}
+
+  - of: hyper-v-requirements.hardware
+    rules:
+      - {uses: hardware-virtualisation}
+      - uses: no-hardware-virtualisation
+        caps: not-supported
+        failed: Hyper-V needs SLAT, hardware virtualization and DEP.
+        fix: Switch them on in the firmware, or use newer processors.
+
+  - of: storage-architectures.protocols
+    rules:
+      - {uses: nfs, caps: not-as-asked, failed: NFS is not among the protocols on which Hyper-V keeps virtual machines., fix: "Use SMB 3, iSCSI or Fibre Channel."}
+      - {uses: smb-storage}
+      - {uses: nas-storage, provided: the NAS serves SMB 3 or iSCSI}
+      - {uses: san, applies: {cluster.service: none}}
+
+  - of: clustering-requirements.shared-storage
+    rules:
+      - uses: hyper-v-without-shared-storage
+        unless_uses: hyper-v-live-migration
+        applies: {workload.product: hyper-v}
+        caps: not-as-asked
+        failed: A Hyper-V cluster needs shared storage or Storage Spaces Direct.
+        fix: Pool the local drives by Storage Spaces Direct, or use Hyper-V Replica between single hosts.
+
+  - of: scale-out-file-server.under-hyper-v
+    rules:
+      - uses: vms-on-general-file-server
+        caps: not-as-asked
+        failed: Microsoft advises against a file server for general use under Hyper-V.
+        fix: Keep the virtual machines on a Scale-Out File Server.
+
+  - of: hyper-v-features.migration
+    rules:
+      - uses: hyper-v-live-migration
+        applies: {any: [{cluster.service: none}, {cluster.workgroup: false}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}]}
+      - {id: shared-nothing, uses: [hyper-v-without-shared-storage, hyper-v-live-migration], applies: {cluster.service: none}}
+
+  - of: hyper-v-replica.hosts-and-clusters
+    rules:
+      - {uses: hyper-v-replica}
