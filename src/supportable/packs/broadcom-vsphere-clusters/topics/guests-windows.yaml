@@ -72,9 +72,6 @@ parts:
         caps: not-supported
         failed: A shared disk is grown while the nodes run.
         fix: Shut the nodes down first, or use virtual volumes on vSphere 8.0 Update 2 or later.
-  - of: wsfc-limitations.no-vmotion-with-virtual-rdm
-    rules:
-      - {uses: vmotion-of-virtual-rdms, caps: not-supported, failed: Running nodes with raw device mappings in virtual mode are moved., fix: Use mappings in physical mode.}
 
   - of: wsfc-vmotion.across-hosts
     rules:
@@ -83,10 +80,6 @@ parts:
         caps: not-supported
         failed: Nodes are moved by vMotion over less than 10 Gbit/s.
         fix: Give vMotion a network of 10 Gbit/s.
-
-  - of: snapshot-limitations.shared-disks
-    rules:
-      - {uses: snapshots-with-shared-disks, caps: not-supported, failed: Snapshots are made of nodes that share disks., fix: Back the data up from within the nodes.}
 
   - of: wsfc-clustered-vmdk-limits.no-snapshots
     rules:

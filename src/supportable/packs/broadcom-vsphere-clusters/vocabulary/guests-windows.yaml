@@ -38,7 +38,6 @@ topics:
     phrases: ["{!{={nodes.hypervisor_version}}} {number} <speed> {![of] <ram>}"]
     near: ["{=v-motion}"]
     unless: [<ram>]
-  vmotion-of-virtual-rdms: {name: vMotion with raw device mappings in virtual mode}
   vmdk-datastore-on-ip-or-fcoe:
     name: clustered VMDKs on iSCSI, FCoE or NFS
     phrases: ["(iscsi|fcoe|nfs) <block>"]
@@ -54,18 +53,10 @@ topics:
     name: raw device mappings
     phrases: [rdm, raw device mapping]
     unless: ["(virtual (mode|compatibility|rdm|raw)|v-rdm|p-rdm|physical)"]
-  snapshots-with-shared-disks:
-    name: snapshots of nodes that share disks
-    phrases: ["[(vm|virtual machine)] snapshot"]
-    near: ["{=(shared (disk|storage)|bus sharing|rdm)}"]
-    when: {cluster.shared_storage: none}
-    unless: ["(san|storage|array|database|vss) snapshot", "<no> shared"]
-    denied: {nodes.virtual_machine_snapshots: false}
 
 phrases:
   - {say: ["fault tolerance", ft], unless: ["(want|need|for|more|better|provide|get) fault tolerance"], uses: fault-tolerance}
   - {say: ["(storage v-motion|svmotion)"], uses: storage-migration}
-  - {say: [v-motion], when: {cluster.shared_storage: rdm-virtual}, near: ["{=(virtual|v-rdm)}"], unless: [storage v-motion], uses: vmotion-of-virtual-rdms, sets: {nodes.live_migration: true}, denied: {nodes.live_migration: false}}
   - {say: ["(gigabit|gige) [(ethernet|network|nic|link)]"], near: ["{=v-motion}"], sets: {uses.vmotion-network-gbit: 1}}
   - {say: ["(thin|thinly) [provision]"], when: {cluster.shared_storage: vvol}, uses: thin-provisioning}
   - {say: ["(share|shared) [cluster] (disk|storage|lun)"], when: {cluster.shared_storage: none}, unless: [<nothing-shared>], uses: vsphere-shared-disks, denied: {cluster.shared_storage: none}}
@@ -78,4 +69,23 @@ phrases:
     unless: ["(non-prod|non-production|pre-prod|not [(for|in)] (prod|production))"]
     uses: production-on-one-host
   - {say: ["[native] vsan [native]"], near: ["{=(shared|fci|file-server)}"], unless: ["(star-wind|iscsi)"], sets: {cluster.shared_storage: vsan}}
+  - {say: ["<no> shared (disk|storage)"], unless: ["(availability group|ag|always-on)"], sets: {cluster.shared_storage: none}}
+  - {say: ["(fc|fiber-channel) datastore"], uses: fibre-channel}
+  - {say: ["[virtual] (nvme|vnvme) controller"], sets: {cluster.shared_disk_controller: nvme}}
+  - {say: ["across [(two|three|four|several|multiple|different)] {names} hosts!"], sets: {cluster.nodes_share_host: false}}
   - {say: ["physical [scsi] bus sharing"], near: ["{=(rdm|p-rdm|vmdk|vvol|vsan)}"], sets: {cluster.scsi_bus_sharing: physical}}
+
+implied:
+  # What the guides rule out, they rule out for each way of sharing disks and each release that they describe.
+  - when:
+      any:
+        - {uses.fault-tolerance: true}
+        - {uses.hot-adding-hardware: true}
+        - {uses.suspending-nodes: true}
+        - {uses.npiv: true}
+        - {uses.overcommitted-memory: true}
+        - {uses.growing-shared-disks-online: true}
+        - {uses.production-on-one-host: true}
+        - {uses.different-esxi-versions: true}
+        - {nodes.virtual_machine_snapshots: true, any: [{uses.vsphere-shared-disks: true}, {uses.raw-device-mappings: true}]}
+    tries: {cluster.shared_storage: [rdm-physical, vmdk-clustered], nodes.hypervisor_version: ["7.0.3", "8.0.3"]}

@@ -65,7 +65,7 @@ phrases:
   - {say: [<set>], unless: [iscsi], uses: switch-embedded-teaming, also: [<of-teams>]}
   - {say: ["(nic team|teaming!|teamed!)"], unless: ["(iscsi|lbfo|lacp)"], uses: nic-teaming, also: [<of-teams>]}
 
-  - {say: [<live>], unless: [<two-releases>, "(domain|pass-through|between {names} clusters!)"], uses: hyper-v-live-migration, also: [<moving>]}
+  - {say: [<live>], unless: [<two-releases>, "(domain|pass-through disk|between {names} clusters!)"], uses: hyper-v-live-migration, also: [<moving>]}
   - {say: ["(live-migrate|live-migration)"], unknown: true}
   - {say: ["(stand-alone [(host|server)]|dr site)"], near: ["{=hyper-v {names} replica}"], unless: [<two-releases>, "(same|within|storage replica)"], uses: hyper-v-replica}
 

@@ -2,11 +2,11 @@
 
 terms:
   application: "(sql|mssql|exchange|dag|availability group|ag|fci|always-on|linux|rhel|red-hat|sles|sle|suse|ubuntu|pacemaker|oracle|postgres|postgresql|mysql|mariadb|sap|hana)"
-  release: "[windows] server {year} [r2] [(standard|datacenter)]"
+  release: "([windows] server|windows) {year} [r2] [(standard|datacenter)]"
   on-hyper-v: "(on|in|under|auf|unter) [{number}] [<release>] hyper-v"
   guest-cluster: "(guest {names} [failover] cluster|vhd-set|vhds!|(shared|share) vhdx|in-guest|cluster (of|from|out of) [{number}] {names} <vm>|node are {names} (<vm>|virtual))"
   role-in-guests: "((file-server|sofs|dhcp|print-server {!~ [highly available] <vm>}) ... <on-hyper-v>|(in|of|inside|as|on) [{number}] hyper-v [<release>] <vm>)"
-  system-in-guests: "(<release> [<vm>]|cluster [<vm>]|wsfc|node|s2d|direct|virtualized!) [,] [(run|supported|as <vm>|in <vm>)] <on-hyper-v>"
+  system-in-guests: "(<release> [guest] [<vm>]|cluster [<vm>]|wsfc|node|s2d|direct|virtualized!) [,] [(run|supported|as <vm>|in <vm>)] <on-hyper-v>"
   guests-beside-hosts: "(<release> ... <release> <vm>|<release> <vm> ... <release>|on hyper-v ... (inside|s2d in|direct in|cluster in) {names} <vm>)"
   in-guests: "(<application>|<guest-cluster>|<role-in-guests>|<system-in-guests>|<guests-beside-hosts>)"
   beside-hosts: "(<application>|<release> ... <release>)"
@@ -51,8 +51,11 @@ phrases:
     sets: {}
   - {say: [<other-hypervisor>], when: {workload.product: hyper-v}, unless: [<in-guests>, <nested>], unknown: true}
 
-  - {say: ["[free] hyper-v server 2016"], clustered: true, unless: [<in-guests>, <beyond-hyper-v-server>], sets: {workload.product: hyper-v, nodes.os.release: windows-server-2016}}
-  - {say: ["[free] hyper-v server 2019"], clustered: true, unless: [<in-guests>, <beyond-hyper-v-server>], sets: {workload.product: hyper-v, nodes.os.release: windows-server-2019}}
+  - {say: ["[free] hyper-v server [windows server] 2016"], clustered: true, unless: [<in-guests>, <beyond-hyper-v-server>], sets: {workload.product: hyper-v, nodes.os.release: windows-server-2016}}
+  - {say: ["[free] hyper-v server [windows server] 2019"], clustered: true, unless: [<in-guests>, <beyond-hyper-v-server>], sets: {workload.product: hyper-v, nodes.os.release: windows-server-2019}}
+  - say: ["{=hyper-v [failover] cluster} rolling [os] <upgrade>"]
+    unless: [<in-guests>, <permanently>]
+    sets: {cluster.rolling_upgrade: operating-system}
   # A print server in a virtual machine that a cluster moves is no role of that cluster.
   - {say: ["print-server {=~ [highly available] <vm>}"], near: ["{=hyper-v}"], unless: ["(guest cluster|clustered! print|print-server cluster)"], sets: {}}
   # Services of Azure that hosts use; the hosts do not run there.
