@@ -37,7 +37,7 @@ phrases:
     sets: {cluster.nodes_share_host: true}
     implies: {nodes.virtual: true}
     also: ["(end|land|together|co-located|both)"]
-  - say: ["[(on|auf)] (different|separate|verschiedenen) <host>", anti-affinity, "cluster across boxes", "(never|not) ~ (same|one|single) <host>"]
+  - say: ["[(on|auf)] (different|separate|verschiedenen) <host>", anti-affinity, "cluster across boxes", "(never|not) ~ (same|one|single) <host>", "(never|not) [be] (run|placed|land|end up) [together] on (same|one|single) <host>"]
     sets: {cluster.nodes_share_host: false}
   - {say: ["{!one!} {number} {={nodes.hypervisor}} hosts!"], near: [<vm>], sets: {}}
   - say: ["[<cpu> (ratio|overcommit|oversubscription) ~] {number} [to] 1 [(vcpu|cpu)] [to] [(pcpu|core|<cpu>)] [(ratio|overcommit|overcommitment|oversubscription)]"]

@@ -66,6 +66,8 @@ phrases:
     also: ["(mix|other|second|plus|together|same|standby|passive)"]
   - say: ["(prod|production)"]
     when: {cluster.nodes_share_host: true}
+    near: ["{=(host|hypervisor|esxi|box|cib)}"]
+    sets: {workload.production: true}
     unless: ["(non-prod|non-production|pre-prod|not [(for|in)] (prod|production))"]
     uses: production-on-one-host
   - {say: ["[native] vsan [native]"], near: ["{=(shared|fci|file-server)}"], unless: ["(star-wind|iscsi)"], sets: {cluster.shared_storage: vsan}}
@@ -73,6 +75,7 @@ phrases:
   - {say: ["(fc|fiber-channel) datastore"], uses: fibre-channel}
   - {say: ["[virtual] (nvme|vnvme) controller"], sets: {cluster.shared_disk_controller: nvme}}
   - {say: ["across [(two|three|four|several|multiple|different)] {names} hosts!"], sets: {cluster.nodes_share_host: false}}
+  - {say: ["across (two|three|four|several|multiple|different) {=(esxi|vsphere)} {version} hosts!"], sets: {cluster.nodes_share_host: false, nodes.hypervisor_version: $1}}
   - {say: ["physical [scsi] bus sharing"], near: ["{=(rdm|p-rdm|vmdk|vvol|vsan)}"], sets: {cluster.scsi_bus_sharing: physical}}
 
 implied:

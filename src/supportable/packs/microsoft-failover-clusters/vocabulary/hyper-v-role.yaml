@@ -21,20 +21,31 @@ phrases:
   - {say: ["hyper-v [failover] cluster"], unless: [<in-guests>], sets: {workload.product: hyper-v, cluster.service: mscs}}
   - {say: [hyper-v host], unless: [<in-guests>], sets: {workload.product: hyper-v}}
   - {say: ["hyper-v ([failover] cluster|host)"], near: ["{=<in-guests>}"], sets: {nodes.hypervisor: hyper-v}, implies: {nodes.virtual: true}}
+  - {say: ["{!one!} {number} hyper-v hosts!"], unless: [<in-guests>], sets: {workload.product: hyper-v, nodes: $1}}
+  - {say: ["{!one!} {number} hyper-v hosts!"], near: ["{=<in-guests>}"], sets: {nodes.hypervisor: hyper-v}, implies: {nodes.virtual: true}}
+  - say: ["(on|share) (same|one|single) hyper-v host {!(each|per)}"]
+    near: ["{=<in-guests>}"]
+    unless: ["(<witness>|<dc>|never|not)"]
+    sets: {nodes.hypervisor: hyper-v, cluster.nodes_share_host: true}
+    implies: {nodes.virtual: true}
+  - say: ["on (different|separate) hyper-v host"]
+    near: ["{=<in-guests>}"]
+    sets: {nodes.hypervisor: hyper-v, cluster.nodes_share_host: false}
+    implies: {nodes.virtual: true}
 
   # The release of the hosts under guests.
   - say:
-      - "hyper-v [(host|cluster)] [(run|on|with)] windows server {year} [[failover] (host|cluster)] {!(r2|<vm>)}"
-      - "{=(on|under)} windows server {year} hyper-v [[failover] (host|cluster)]"
-      - "windows server {year} [hyper-v] host"
+      - "hyper-v [(host|cluster)] [(run|on|with)] windows server {year} [[failover] cluster] {!(r2|<vm>)}"
+      - "{=(on|under)} windows server {year} hyper-v [[failover] cluster]"
+      - "windows server {year} [hyper-v] {=host}"
     near: ["{=<beside-hosts>}", "{=<in-guests>}", "{=hyper-v}"]
     sets: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: $1}
     implies: {nodes.virtual: true}
-  - say: ["hyper-v [(host|cluster)] [(run|on|with)] windows server 2008 r2 [[failover] (host|cluster)] {!<vm>}", "windows server 2008 r2 [hyper-v] host"]
+  - say: ["hyper-v [(host|cluster)] [(run|on|with)] windows server 2008 r2 [[failover] cluster] {!<vm>}", "windows server 2008 r2 [hyper-v] {=host}"]
     near: ["{=<beside-hosts>}", "{=<in-guests>}", "{=hyper-v}"]
     sets: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: 2008 R2}
     implies: {nodes.virtual: true}
-  - say: ["hyper-v [(host|cluster)] [(run|on|with)] windows server 2012 r2 [[failover] (host|cluster)] {!<vm>}", "windows server 2012 r2 [hyper-v] host"]
+  - say: ["hyper-v [(host|cluster)] [(run|on|with)] windows server 2012 r2 [[failover] cluster] {!<vm>}", "windows server 2012 r2 [hyper-v] {=host}"]
     near: ["{=<beside-hosts>}", "{=<in-guests>}", "{=hyper-v}"]
     sets: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: 2012 R2}
     implies: {nodes.virtual: true}

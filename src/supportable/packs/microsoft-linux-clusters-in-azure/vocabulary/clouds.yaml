@@ -2,7 +2,7 @@
 topics:
   several-sap-database-instances:
     name: several database instances of SAP in one cluster
-    phrases: ["(two|three|four|five|six|several|multiple) {=[sap]} (<database>|dbms) instance"]
+    phrases: ["(two|three|four|five|six|several|multiple) [sap] (<database>|dbms) instance"]
     near: ["{=sap}"]
     when: {nodes.cloud: azure}
     clustered: true
