@@ -92,3 +92,4 @@ implied:
         - {uses.different-esxi-versions: true}
         - {nodes.virtual_machine_snapshots: true, any: [{uses.vsphere-shared-disks: true}, {uses.raw-device-mappings: true}]}
     tries: {cluster.shared_storage: [rdm-physical, vmdk-clustered], nodes.hypervisor_version: ["7.0.3", "8.0.3"]}
+  - {when: {uses.vmotion-network-gbit: {present: true}}, sets: {cluster.nodes_share_host: false}, because: vMotion between hosts}

@@ -133,7 +133,7 @@ parts:
     rules:
       - uses: gpu-partitioning
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}
-        provided: the GPUs are listed for it and alike, and clustered hosts run Datacenter
+        provided: the GPUs are listed for it and alike
       - id: release
         uses: gpu-partitioning
         applies: {cluster.service: mscs, some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}

@@ -48,6 +48,7 @@ topics:
     name: a cloud witness on premium, general-purpose v1 or another cloud's storage
     phrases: ["premium ... account", "premium [block] (storage|blob|lrs|zrs)", "(blockblobstorage|general-purpose v1|gpv1|[(aws|amazon)] s3 [bucket]|google cloud storage|minio)"]
     near: ["(<in-azure>|bucket)", witness]
+    unless: ["(cluster|node|<vm>) ~ (with|on) premium storage {!account}"]
   cloud-witness-account:
     name: a Standard general-purpose v2 storage account for the cloud witness
     phrases: ["[azure] [blob] storage account", "[standard] (lrs|zrs)", "[standard] (general-purpose v2|gpv2|storagev2) [account]"]

@@ -56,7 +56,7 @@ topics:
     name: Hyper-V Replica
     phrases: ["{=hyper-v} replica [broker]", "{=hyper-v {names}} replica [broker]", replica broker, extended replication]
     unless: [<two-releases>, "(same|within|storage replica)"]
-    also: ["(replica|replicate|replication|dr|disaster recovery|copy|target|another|second|single|certificate|off-site)"]
+    also: ["(replica|replicate|replication|dr|disaster recovery|copy|target|another|second|two|single|certificate|off-site)"]
   converged-networking: {name: converged networking, phrases: ["converged [(network|networking)]"], unless: ["(iscsi|hyper converged)"]}
 
 phrases:

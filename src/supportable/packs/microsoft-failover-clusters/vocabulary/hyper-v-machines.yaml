@@ -96,3 +96,9 @@ phrases:
   # Of hosts these say nothing about the nodes.
   - {say: ["dynamic <ram>", <checkpoint>], unknown: true}
   - {say: [<dc>], near: ["{=(<dc> ... (<vm>|virtual)|(<vm>|virtual) ... <dc>)}"], unless: [promote], unknown: true}
+
+implied:
+  - when: {uses.gpu-partitioning: true, cluster.service: mscs, nodes.os.edition: none}
+    sets: {nodes.os.edition: datacenter}
+    because: GPU partitioning in a cluster
+    provided: the hosts run Datacenter

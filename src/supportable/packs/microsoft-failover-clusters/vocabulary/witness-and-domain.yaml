@@ -18,7 +18,7 @@ phrases:
     sets: {cluster.witness.kind: file-share}
     denied: {cluster.witness.kind: none}
     also: ["(quorum|vote|smb|set-clusterquorum|powershell|utility|filer|placement|unc [path]|dedicated|separate|ordinary)"]
-  - say: ["[azure] cloud-witness", "(cloudzeuge|cloudzeugen)", "witness [is] in cloud", "[azure] (blob [storage]|storage account) (as|for) [quorum] witness", "witness [is] in azure {!(vm|file|virtual)}"]
+  - say: ["[azure] cloud-witness", "(cloudzeuge|cloudzeugen)", "witness [is] in cloud", "[azure] (blob [storage]|storage account) (as|for) [quorum] witness", "[cloud] witness [is] in azure {!(vm|file|virtual)}"]
     sets: {cluster.witness.kind: cloud}
     also: ["(quorum|vote|blob|subscription|set-clusterquorum|powershell)"]
   - {say: ["(reach|access [to]|connectivity to|connection to) azure", "azure (subscription|blob|tenant|storage account)"], near: [cloud-witness], sets: {}}

@@ -5,5 +5,6 @@ topics:
     phrases: ["(two|three|four|five|six|several|multiple) [sap] (<database>|dbms) instance"]
     near: ["{=sap}"]
     when: {nodes.cloud: azure}
+    implies: {workload.product: sap-netweaver}
     clustered: true
     unless: ["(own|each|per|separate|clusters!)"]

@@ -1,0 +1,8 @@
+# The age of the Hyper-V hosts under guests for which no requirement reads it.
+parts:
+  - of: windows-guests-on-hyper-v.hosts-without-updates
+    rules:
+      - uses: hyper-v-hosts-without-updates
+        caps: not-supported
+        failed: The hosts of Hyper-V get no updates any more, and a guest needs a host that is up to date.
+        fix: Move the virtual machines to newer hosts.
