@@ -215,7 +215,10 @@ class Cutter:
 
     def _counts(self, at: int) -> bool:
         """Whether the number before this counts something: `8 nodes`."""
-        return at < len(self.atoms) and self.atoms[at].text in _COUNTED
+        if at >= len(self.atoms) or self.atoms[at].text not in _COUNTED:
+            return False
+        # In `vSphere 8, Server 2022` the word begins the next name.
+        return not self.prose or self.atoms[at].start - self.atoms[at - 1].end < 2
 
     def _name(self, at: int) -> Piece | None:
         for last in self._ends(at):

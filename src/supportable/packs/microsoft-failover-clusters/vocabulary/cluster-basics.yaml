@@ -99,7 +99,7 @@ phrases:
   - {say: ["(anti-virus [software]|virus scanner)"], unless: ["(not|non) cluster-aware"], when: {cluster.service: mscs, workload.product: [none, other, hyper-v, file-server]}, uses: antivirus, also: [cluster-aware]}
 
 implied:
-  - when: {cluster.service: mscs, any: [{uses: dfs-replication}, {uses: stand-alone-dfs-namespace}]}
+  - when: {cluster.service: mscs, any: [{uses: dfs-replication}, {uses: stand-alone-dfs-namespace}, {uses: azure-file-sync}]}
     sets: {cluster.shared_volumes: false}
     because: no Cluster Shared Volume named
     provided: its files are not on a Cluster Shared Volume

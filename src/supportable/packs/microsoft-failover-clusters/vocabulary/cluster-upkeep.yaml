@@ -117,6 +117,11 @@ phrases:
   - say: ["for [(several|many|some|few|{number})] (month|year)", "(no plan|not (plan|intend)) to (finish|complete) [upgrade]", "(stay|remain|leave it|keep it) (that way|this way|like (that|this))"]
     near: ["(mix|{nodes.os.release} ... {nodes.os.release})"]
     sets: {cluster.rolling_upgrade: none}
+  # Of upgrades that follow one another, each is like the first.
+  - say: ["{={nodes.os.release=windows} to {nodes.os.release=windows}} to {nodes.os.release=windows}"]
+    near: ["(consecutive|successive|two [rolling] (step|hop|upgrade)|twice|one (version|release) at time)"]
+    unless: ["(same time|at once|skip)"]
+    sets: {}
 
 pairs:
   - pair: nodes.os.release
