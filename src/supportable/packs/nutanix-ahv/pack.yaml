@@ -8,6 +8,10 @@ tiers:
     label: as the documents describe it
     level: full
     why: The documents name no grade.
+  - id: not-supported
+    label: not supported
+    level: unsupported
+    why: The documents call it not supported, or impossible.
 
 documents:
   - id: ahv-guide

@@ -10,6 +10,10 @@ tiers:
     label: within its life cycle
     level: full
     why: The last day of support has not passed, or none is named.
+  - id: past-maintenance
+    label: past its End of Maintenance
+    level: limited
+    why: Maintenance ends before support does.
   - id: ended
     label: past the end of its life cycle
     level: unsupported

@@ -12,6 +12,14 @@ tiers:
     label: not made compatible
     level: limited
     why: The release notes name no grade.
+  - id: requirement-not-met
+    label: a stated requirement is not met; the document names no grade
+    level: limited
+    why: The document asks for it without saying what becomes of support.
+  - id: not-supported
+    label: not supported
+    level: unsupported
+    why: The documents call it not supported, or impossible.
 
 documents:
   - id: patroni-releases

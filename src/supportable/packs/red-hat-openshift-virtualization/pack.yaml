@@ -8,6 +8,10 @@ tiers:
     label: as the documents describe it
     level: full
     why: The documents name no grade.
+  - id: requirement-not-met
+    label: a stated requirement is not met; the document names no grade
+    level: limited
+    why: The document asks for it without saying what becomes of support.
 
 documents:
   - id: openshift-shared-lun

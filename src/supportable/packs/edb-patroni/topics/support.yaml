@@ -1,0 +1,35 @@
+parts:
+  - of: edb-patroni.topology
+    rules:
+      - {uses: edb-support, provided: "it is the latest Patroni, with one primary and two replicas"}
+      - {id: latest, uses: [edb-support, outdated-patroni], caps: not-supported, failed: EDB supports the latest release of Patroni only., fix: Upgrade Patroni.}
+      - id: three-nodes
+        uses: edb-support
+        unless_uses: patroni-replicas
+        requires: {count: {nodes: {at_least: 3, at_most: 3}}}
+        caps: not-supported
+        failed: Patroni does not run as one primary with two replicas.
+        fix: Build it so, or ask the Patroni community for help.
+      - id: two-replicas
+        uses: [edb-support, patroni-replicas]
+        requires: {uses.patroni-replicas: 2}
+        caps: not-supported
+        failed: The primary does not have exactly two replicas.
+        fix: Give it two, or ask the Patroni community for help.
+      - id: direct
+        uses: [edb-support, cascading-replication]
+        caps: not-supported
+        failed: A replica does not stream directly from the primary.
+        fix: Let both replicas stream from the primary, or ask the Patroni community for help.
+      - id: physical
+        uses: [edb-support, logical-replication]
+        caps: not-supported
+        failed: EDB supports Patroni with physical streaming replication only.
+        fix: Replicate physically, or ask the Patroni community for help.
+  - of: edb-patroni.databases
+    rules:
+      - {uses: epas}
+  - of: edb-patroni.etcd
+    rules:
+      - {uses: etcd-on-database-hosts, provided: you accept that separate hosts are recommended for production}
+      - {uses: haproxy-for-patroni}

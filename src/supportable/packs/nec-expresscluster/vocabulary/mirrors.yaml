@@ -1,0 +1,22 @@
+# Words about the disks that EXPRESSCLUSTER mirrors, and questions that ask NEC.
+
+context: {cluster.service: expresscluster}
+
+topics:
+  mirrored-system-drive:
+    name: mirroring the system drive
+    phrases: ["(c|system|os|boot) (drive|volume|partition)", drive c]
+    near: [mirror]
+    unless: ["((d|e|f) drive|drive (d|e|f)|data (drive|volume|partition)|installed)"]
+  mirrored-dynamic-disk:
+    name: mirroring a dynamic disk
+    phrases: [dynamic disk]
+    near: ["{=(expresscluster|clusterpro|ecx)}"]
+    unless: ["(shared!|boot|system|os)"]
+    also: [mirror]
+
+implied:
+  - when: {workload.product: {is_not: exchange-server}}
+    near: ["{=((does|will|would|did) nec [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nec)}"]
+    uses: support-by-the-platform-maker
+    because: NEC is asked

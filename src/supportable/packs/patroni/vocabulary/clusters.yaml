@@ -1,0 +1,80 @@
+# Words about clusters of Patroni, and what questions about them leave unsaid.
+
+context: {cluster.service: patroni}
+
+terms:
+  patroni: "{=patroni}"
+  store: "(etcd [3]|consul|zookeeper|dcs)"
+  replicas: "[(direct|physical|streaming|async|asynchronous|read)] [(streaming|hot)] (replica|stand-by|secondary|follower)"
+  over: "[(stretch|span|spread)] [(across|over|in|between)]"
+  place: "(<site>|dcs!)"
+  by-itself: "(automatic|automatically|on own|by itself|unattended|without (human|person|operator))"
+  by-hand: "(manual|manually|by hand)"
+  other-vendors: "(microsoft|broadcom|canonical|red-hat|suse)"
+
+topics:
+  patroni-replicas:
+    name: replicas of the primary under Patroni
+    kind: integer
+    phrases: ["[one (primary|leader) (and|with|plus|,)] {number} <replicas>"]
+    near: [<patroni>]
+    also: ["(primary|streaming|physical|physically|(replicate|stream) directly)"]
+  patroni-synchronous-mode:
+    name: synchronous replication under Patroni
+    phrases: ["(sync|synchronous) [(mode|replication|commit)]"]
+    unless: [<place>]
+  patroni-asynchronous-mode:
+    name: asynchronous replication under Patroni
+    phrases: ["(async|asynchronous) [(mode|replication)]"]
+  patroni-automatic-failover:
+    name: automatic failover under Patroni
+    phrases: ["(auto|automatic|automatically) [fail-over]"]
+  patroni-store-nodes:
+    name: nodes of the configuration store of Patroni
+    kind: integer
+    phrases: ["{number} (node|member) <store> [cluster]", "{number} <store> (<machine>|instance)", "<store> on {number} (<machine>|instance)"]
+    also: ["(separate|dedicated|external)"]
+    matches: [Patroni with three etcd members]
+  etcd: {name: etcd as the configuration store, phrases: ["(etcd [3]|dcs) [as dcs]"], denied: {uses.patroni-without-etcd: true}}
+  patroni-without-etcd: {name: Patroni without etcd}
+  consul-or-zookeeper: {name: Consul or ZooKeeper as the configuration store, phrases: ["(consul|zookeeper) [as dcs]"]}
+  patroni-on-kubernetes: {name: Patroni on Kubernetes, phrases: ["(kubernetes|k8s)"], near: [<patroni>]}
+  citus: {name: Citus, phrases: [citus]}
+  shared-patroni-store:
+    name: one configuration store for several clusters
+    phrases: ["(share ~ [same]|same|one) <store> cluster"]
+    also: ["(two|several|multiple|many)"]
+  patroni-two-sites:
+    name: Patroni at two sites
+    phrases: ["<over> two <place>", stand-by cluster]
+    near: [<patroni>]
+    unless: [third]
+    also: ["(<by-hand>|promote|promotion|second site|dr)"]
+  patroni-three-sites:
+    name: Patroni at three sites
+    phrases: ["<over> three <place>"]
+    near: [<patroni>]
+    also: ["(survive|outage|on own|by itself|(loss|lose|lost) {!of two})"]
+  patroni-watchdog:
+    name: a watchdog under Patroni
+    phrases: [softdog, "[(software|hardware)] watchdog"]
+    near: [<patroni>]
+    denied: {uses.no-patroni-watchdog: true}
+    also: ["(pause|split-brain)"]
+  no-patroni-watchdog: {name: Patroni without a watchdog}
+  patroni-watchdog-required:
+    name: the watchdog mode "required"
+    phrases: ["[watchdog] mode [(is|set to|is set to)] required!", required! mode]
+
+phrases:
+  - {say: ["single <replicas>"], sets: {uses.patroni-replicas: 1}}
+  - {say: ["single (node <store> [cluster]|<store> [(<machine>|instance)])"], sets: {uses.patroni-store-nodes: 1}}
+  - {say: ["[(only|just)] {number} (data|database|db) <machine>"], sets: {nodes: $1}}
+  - {say: ["(on own|by itself|unattended|without (human|person|operator))"], near: ["{=two <place>}"], uses: patroni-automatic-failover}
+  - {say: ["{=patroni} v {version}"], sets: {cluster.version: $1}}
+  - {say: ["shared! (storage|disk)", active active], near: [<patroni>], unknown: true}
+
+implied:
+  - {sets: {workload.product: postgresql}, because: Patroni}
+  - {unless: [<other-vendors>], near: ["{=(support|can|ok|work|cluster|{number}|{workload.product})}"], alone: [patroni-releases.postgresql]}
+  - {unless: [<other-vendors>], alone: []}

@@ -1,0 +1,105 @@
+parts:
+  - of: pve-cluster-manager.size
+    rules:
+      - {uses: proxmox-hosts}
+  - of: pve-cluster-manager.three-votes
+    rules:
+      - {uses: proxmox-ha, unless_uses: proxmox-hosts, provided: "it has three nodes, or two and a QDevice"}
+      - id: votes
+        uses: [proxmox-ha, proxmox-hosts]
+        requires: {any: [{uses.proxmox-hosts: {at_least: 3}}, {uses.proxmox-hosts: 2, uses.proxmox-qdevice: true}]}
+        caps: requirement-not-met
+        failed: High availability has fewer than three votes.
+        fix: Use three nodes, or two and a QDevice.
+      - {uses: no-proxmox-qdevice, provided: high availability is used only with three nodes or more}
+  - of: pve-cluster-manager.qdevice
+    rules:
+      - {uses: proxmox-qdevice, unless_uses: proxmox-hosts, provided: the number of nodes is even}
+      - id: even
+        uses: [proxmox-qdevice, proxmox-hosts]
+        applies: {uses.proxmox-hosts: {at_most: 32}}
+        requires: {uses.proxmox-hosts: [2, 4, 6, 8, 10, 12, 14, 16, 18, 20, 22, 24, 26, 28, 30, 32]}
+        caps: requirement-not-met
+        failed: A QDevice is discouraged with an odd number of nodes.
+        fix: "Do without it: `pvecm qdevice remove`."
+  - of: pve-cluster-manager.qdevice-host
+    rules:
+      - {uses: proxmox-qdevice-in-cluster, caps: requirement-not-met, failed: The QDevice runs within the cluster., fix: Run it on an external host.}
+      - {uses: proxmox-qdevice-host, provided: that host has corosync-qnetd}
+  - of: pve-cluster-manager.same-version
+    rules:
+      - uses: different-proxmox-versions
+        caps: requirement-not-met
+        failed: The hosts run different versions of Proxmox VE.
+        fix: Bring all hosts to one version.
+  - of: pve-cluster-manager.processors
+    rules:
+      - {uses: proxmox-live-migration, provided: the processors are of one vendor}
+      - id: different-vendors
+        uses: [proxmox-live-migration, different-processor-vendors]
+        caps: not-supported
+        failed: Guests migrate live between processors of different vendors.
+        fix: Migrate them while they are shut down.
+  - of: pve-cluster-manager.latency
+    rules:
+      - uses: proxmox-latency-ms
+        requires: {uses.proxmox-latency-ms: {below: 5}}
+        caps: requirement-not-met
+        failed: The hosts are 5 ms or more apart.
+        fix: Make each site a cluster of its own.
+      - {uses: proxmox-across-sites, provided: the sites are less than 5 ms apart}
+  - of: pve-cluster-manager.own-network
+    rules:
+      - uses: corosync-on-storage-network
+        caps: requirement-not-met
+        failed: Corosync shares its network with storage.
+        fix: Give Corosync a network of its own.
+      - {uses: dedicated-corosync-network}
+  - of: pve-cluster-manager.joining
+    rules:
+      - uses: joining-host-with-guests
+        caps: not-supported
+        failed: A host that holds guests is to join.
+        fix: Back the guests up with `vzdump`, join, and restore them.
+      - {uses: joining-proxmox-host, provided: the new host holds no guests}
+  - of: pve-cluster-manager.names
+    rules:
+      - uses: renaming-proxmox-host
+        caps: not-supported
+        failed: A host of a cluster is to be renamed.
+        fix: Remove it, install it under the new name, and join it.
+  - of: pve-ceph.three
+    rules:
+      - {uses: proxmox-ceph, unless_uses: proxmox-hosts, provided: Ceph has at least three hosts}
+      - id: hosts
+        uses: [proxmox-ceph, proxmox-hosts]
+        requires: {uses.proxmox-hosts: {at_least: 3}}
+        caps: requirement-not-met
+        failed: Ceph runs on fewer than three hosts.
+        fix: Use three hosts, or replicate ZFS.
+      - {uses: proxmox-full-mesh, applies: {not: {uses.proxmox-hosts: {above: 5}}}, provided: it has three to five nodes}
+  - of: pve-ceph.no-raid
+    rules:
+      - {uses: ceph-on-raid, caps: requirement-not-met, failed: Ceph's disks lie behind RAID., fix: Use a host bus adapter.}
+  - of: pve-replication.with-ha
+    rules:
+      - {uses: zfs-replication, provided: the last writes may be lost}
+  - of: pve-storage.shared
+    rules:
+      - {uses: shared-lvm-thin, caps: not-supported, failed: LVM-thin cannot be shared., fix: Use LVM.}
+      - {uses: proxmox-shared-storage}
+  - of: pve-repositories.no-subscription
+    rules:
+      - uses: no-subscription-repository-in-production
+        caps: requirement-not-met
+        failed: The no-subscription repository is not recommended for production.
+        fix: Use the enterprise repository.
+      - {uses: no-subscription-repository-for-tests}
+  - of: pve-help.subscriptions
+    rules:
+      - uses: proxmox-support-without-subscription
+        caps: not-supported
+        failed: Support by Proxmox comes with a Basic, Standard or Premium subscription only.
+        fix: Buy one of these.
+      - {uses: enterprise-repository-without-subscription, caps: not-supported, failed: The enterprise repository needs a subscription., fix: Buy one.}
+      - {uses: proxmox-subscription}

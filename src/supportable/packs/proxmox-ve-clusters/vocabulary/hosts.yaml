@@ -1,0 +1,134 @@
+# Words about clusters of Proxmox VE hosts. Where a guest's system is named, nodes, latency and QDevice are those of the guests.
+
+context: {nodes.hypervisor: proxmox-ve, nodes.os.release: none, workload.product: none}
+
+terms:
+  pve: "{=(proxmox|pve)}"
+  guests: "(linux|pacemaker|(guest|failover) cluster|cluster of <vm>)"
+  qdevice: "[(corosync|external)] (q-device|qnetd|quorum device)"
+  latency: "(latency|rtt|round-trip [time]|ping)"
+  free-repository: "([pve] no-subscription [[package] (repo|repository)]|(free|community|non-subscription) [package] (repo|repository))"
+  by-the-vendor: "(response time|sla|ticket|portal|(vendor|official|commercial|enterprise) support|support (us|me|from|case))"
+  enterprise-repository: "enterprise (repo|repository)"
+  other-vendors: "(microsoft|broadcom|canonical|red-hat|suse)"
+
+topics:
+  proxmox-hosts:
+    name: hosts in the cluster of Proxmox VE
+    kind: integer
+    phrases: ["{!one!} {number} [x] [(physical|identical)] {names} <machine> {!(per|(in|at|on) each)}"]
+    near: [<pve>]
+    unless: [<guests>, "(add|grow|expand|more) ... <machine>"]
+  proxmox-ha:
+    name: high availability of Proxmox VE
+    phrases: ["(ha|high-availability|highly available|automatic fail-over)"]
+    near: [<pve>]
+    unless: [<guests>]
+  proxmox-qdevice:
+    name: a QDevice for the hosts of Proxmox VE
+    phrases: [<qdevice>]
+    near: [<pve>]
+    unless: [<guests>]
+    denied: {uses.no-proxmox-qdevice: true}
+  no-proxmox-qdevice: {name: hosts of Proxmox VE without a QDevice}
+  proxmox-qdevice-in-cluster:
+    name: a QDevice inside the cluster of Proxmox VE
+    phrases: ["<qdevice> ~ (vm|lxc|container) (on|in) [that] [same] {names} cluster", "<qdevice> ~ on one of {names} [cluster] <machine>"]
+    near: [<pve>]
+    matches: [Proxmox with the QDevice in an LXC on the same cluster]
+  proxmox-qdevice-host:
+    name: a QDevice on a small or distant host
+    phrases: ["(raspberry [pi]|vps|nas)", "{=<qdevice> ~} {number} ms [<latency>] [away]", "{number} ms [<latency>] {=to <qdevice>}"]
+    near: ["{=<qdevice>}"]
+  proxmox-ceph:
+    name: Ceph on the hosts of Proxmox VE
+    phrases: [ceph]
+    unless: ["(external|separate) ceph"]
+    also: [hyper-converged]
+  proxmox-full-mesh: {name: a full mesh network for Ceph, phrases: ["full-mesh [network]"]}
+  ceph-on-raid:
+    name: disks of Ceph behind a RAID controller
+    phrases: ["[(hardware|hw)] raid [{number}] [(controller|card)]"]
+    near: ["{=ceph}"]
+    unless: ["(boot|os|hba|it mode)"]
+  different-proxmox-versions:
+    name: hosts with different versions of Proxmox VE
+    phrases: ["<different> {names} version"]
+    unless: ["(upgrade|kernel|bios|firmware)"]
+  proxmox-live-migration:
+    name: live migration between hosts of Proxmox VE
+    phrases: ["(live|online) (migrate|migration)", live-migration]
+    near: [<pve>]
+  different-processor-vendors:
+    name: hosts with processors of different vendors
+    phrases: ["intel {=...} amd", "amd {=...} intel"]
+  proxmox-latency-ms:
+    name: latency between the hosts of Proxmox VE in ms
+    kind: integer
+    phrases: ["[<latency> [(of|is)] [(about|around)]] {number} (ms|millisecond) [of] [network] [(<latency>|apart|away)]"]
+    near: [<pve>]
+    unless: ["<qdevice> ~ {number} ms", "ms [<latency>] to <qdevice>"]
+  proxmox-across-sites:
+    name: hosts of Proxmox VE at several sites
+    phrases: ["[(stretch|spread|split|span)] [(across|over|between|in)] (two|three) <site>", stretch]
+    near: [<pve>]
+  corosync-on-storage-network:
+    name: Corosync on the network of the storage
+    phrases: ["(share ~ [same]|same) (network|nic|link)"]
+    near: ["{=corosync}", "{=(ceph|storage|iscsi|nfs)}"]
+    unless: ["(fall-back|second|backup)"]
+  dedicated-corosync-network: {name: a network of its own for Corosync, phrases: ["(dedicated|separate) [corosync] (network|nic|link)"]}
+  joining-host-with-guests:
+    name: joining a host that holds guests
+    phrases: ["{=<machine> ~} [(existing|running!)] (vms!|guests!|containers!)"]
+    near: ["(join|add)"]
+    unless: ["<no> [(existing|running)] (<vm>|container)"]
+    matches: [Can I join a Proxmox node that has running VMs]
+  joining-proxmox-host:
+    name: joining a host to the cluster
+    phrases: [join]
+    near: ["{=(node|host)}"]
+  renaming-proxmox-host:
+    name: renaming a host of the cluster
+    phrases: ["change ~ host-name", "rename ~ [cluster] (node|host)"]
+    near: ["{=cluster}"]
+  zfs-replication: {name: replication of local ZFS, phrases: ["[local] zfs [storage] replication"]}
+  shared-lvm-thin: {name: LVM-thin on shared storage, phrases: [lvm-thin], near: ["{=(shared!|san)}"], unless: [local]}
+  proxmox-shared-storage:
+    name: hosts sharing NFS, CIFS, iSCSI or LVM on a SAN
+    phrases: ["[shared!] [lvm (on|over)] (<san>|lun|nfs|cifs)"]
+    near: [<pve>]
+  no-subscription-repository-in-production:
+    name: the no-subscription repository in production
+    phrases: [<free-repository>]
+    near: ["(prod|production)"]
+    unless: ["(non|not [for]) (prod|production)"]
+  no-subscription-repository-for-tests:
+    name: the no-subscription repository for tests
+    phrases: [<free-repository>]
+    near: ["(test|lab|home-lab|non-prod|non-production)"]
+    unless: [<by-the-vendor>]
+  proxmox-support-without-subscription:
+    name: support by Proxmox without a Basic, Standard or Premium subscription
+    phrases: ["<no> [(paid|active|valid|support)] subscription", "community (subscription|plan|tier|level)"]
+    near: [<by-the-vendor>]
+    unless: ["(basic|standard|premium)"]
+  enterprise-repository-without-subscription:
+    name: the enterprise repository without a subscription
+    phrases: ["without [any] subscription"]
+    near: ["{=<enterprise-repository>}"]
+  proxmox-subscription:
+    name: a subscription of Proxmox VE
+    phrases: ["(basic|standard|premium) [support] (subscription|sub|plan|tier)", <enterprise-repository>]
+    also: ["(sla|ticket|paid|[customer] portal)"]
+
+phrases:
+  - {say: [community subscription], near: ["{=<enterprise-repository>}"], unless: [<by-the-vendor>], uses: proxmox-subscription}
+  - {say: ["single <machine>"], near: [<pve>], unless: [<guests>], sets: {uses.proxmox-hosts: 1}}
+  - {say: ["[<latency> [(of|is)]] (under|below|less than) 5 ms [<latency>]"], sets: {uses.proxmox-latency-ms: 4}}
+
+implied:
+  - clustered: true
+    unless: [<other-vendors>, "(<vm>|linux|fail-over cluster|fence|witness|shared!|(on|under|inside) proxmox)"]
+    alone: [pve-cluster-manager.size]
+  - {unless: [<other-vendors>, <guests>], alone: []}

@@ -1,0 +1,17 @@
+parts:
+  - of: openshift-shared-lun.reservations
+    rules:
+      - uses: read-write-once-between-hosts
+        caps: requirement-not-met
+        failed: A ReadWriteOnce volume is shared on one host only.
+        fix: Use ReadWriteMany.
+      - {uses: read-write-once-on-one-host, provided: the virtual machines stay on that one host}
+      - uses: shared-file-system-volume
+        caps: requirement-not-met
+        failed: A shared LUN has to be in block mode, on Fibre Channel, FCoE or iSCSI.
+        fix: Use such a storage class.
+      - uses: reservation-feature-gate-off
+        caps: requirement-not-met
+        failed: Persistent reservations need their feature gate.
+        fix: Enable it in the HyperConverged resource.
+      - {uses: openshift-shared-lun, provided: "the LUN is in block mode, on Fibre Channel, FCoE or iSCSI, and the feature gate is on"}

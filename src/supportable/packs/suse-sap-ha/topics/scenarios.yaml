@@ -1,0 +1,104 @@
+parts:
+  - of: sap-ha-support.not-supported-scenarios
+    rules:
+      - uses: hana-connected-clusters
+        caps: non-supported
+        failed: Two clusters are connected by the system replication of SAP HANA.
+        fix: Keep the further site outside any cluster.
+      - uses: hana-third-site-in-cluster
+        caps: non-supported
+        failed: A third site of SAP HANA is in the cluster.
+        fix: Keep the third site outside the cluster.
+      - uses: several-sids
+        applies: {workload.topology: scale-out-system-replication}
+        caps: non-supported
+        failed: A scale-out cluster has several SIDs.
+        fix: Give each SID a cluster of its own.
+      - uses: hana-multi-target
+        applies: {workload.hana_scenario: cost-optimised}
+        caps: non-supported
+        failed: A cost-optimised system replicates to several targets.
+        fix: Use the performance-optimised scenario.
+  - of: sap-ha-support.cost-optimised-limits
+    rules:
+      - uses: hana-read-enabled-secondary
+        caps: non-supported
+        failed: A cost-optimised system has a read-enabled secondary.
+        fix: Use the performance-optimised scenario.
+      - uses: hana-read-access-mode
+        caps: non-supported
+        failed: A cost-optimised system replicates in the mode logreplay_readaccess.
+        fix: Use the mode logreplay, or the performance-optimised scenario.
+      - uses: several-sids
+        caps: non-supported
+        failed: A cost-optimised system replicates several SIDs.
+        fix: Use the performance-optimised scenario.
+  - of: sap-ha-support.hana-scenarios
+    rules:
+      - {uses: hana-multi-target, provided: the third site stays outside the cluster}
+      - {uses: hana-multi-tier, provided: the third site stays outside the cluster}
+      - {uses: hana-read-enabled-secondary}
+      - {uses: hana-tenants}
+  - of: sap-ha-support.scale-out-layout
+    rules:
+      # The majority maker is a fifth node.
+      - uses: hana-read-enabled-secondary
+        requires: {count: {nodes: {at_most: 5}}}
+        caps: with-a-proof
+        failed: A scale-out system with a read-enabled secondary has more than four nodes of SAP HANA.
+        fix: Do without reading from the secondary, or define a proof of concept with SUSE.
+      - uses: no-majority-maker
+        caps: requirement-not-met
+        failed: The scale-out cluster has no majority maker.
+        fix: Add a small node at a third site.
+  - of: sap-ha-support.undocumented-scenarios
+    rules:
+      - {uses: several-sids}
+      - {uses: central-services-beside-hana}
+  - of: sap-ha-support.central-services
+    rules:
+      - {uses: several-sids}
+      - {uses: sap-servers-beside-central-services}
+  - of: sap-ha-support.memory
+    rules:
+      - uses: optane
+        requires: {every: {nodes: {nodes.os.release: {is_not: sles-16}}}}
+        caps: non-supported
+        failed: SLES 16 supports no physical persistent memory under SAP HANA.
+        fix: Stay on SLES 15, or use Fast Restart.
+      - {uses: persistent-memory, applies: {some: {nodes: {nodes.os.release: sles-15}}}}
+      - {uses: hana-memory-options}
+  - of: sap-ha-support.no-extension-nodes
+    rules:
+      - {uses: hana-extension-nodes, caps: non-supported, failed: SAP HANA has extension nodes., fix: Use Native Storage Extension instead.}
+  - of: hana-scale-up-guide.majority-maker
+    rules:
+      - {uses: majority-maker, provided: SAP HANA never runs on the majority maker}
+  - of: hana-scale-up-guide.same-sid
+    rules:
+      - {uses: hana-same-sid}
+      - uses: hana-different-sids
+        caps: non-supported
+        failed: Primary and secondary differ in SID or instance number.
+        fix: Install the secondary with those of the primary.
+  - of: hana-scale-up-guide.no-autostart
+    rules:
+      - uses: hana-autostart
+        caps: non-supported
+        failed: SAP HANA starts by itself at boot.
+        fix: Switch its automatic start off; the cluster starts it.
+  - of: hana-scale-up-guide.no-time-travel
+    rules:
+      - {uses: hana-time-travel, caps: non-supported, failed: SAP HANA uses Secondary Time Travel., fix: Do without it in the cluster.}
+  - of: hana-scale-up-guide.modes
+    rules:
+      - {uses: hana-operation-modes}
+      - {uses: hana-read-access-mode}
+      - {uses: hana-automated-register}
+  - of: hana-scale-up-guide.overlay-addresses
+    rules:
+      - {uses: hana-overlay-address}
+  - of: hana-12-guide.scenarios
+    rules:
+      - {uses: hana-tenants}
+      - {uses: hana-multi-tier, provided: AUTOMATED_REGISTER is false}
