@@ -76,5 +76,6 @@ phrases:
 
 implied:
   - {sets: {workload.product: postgresql}, because: Patroni}
-  - {unless: [<other-vendors>], near: ["{=(support|can|ok|work|cluster|{number}|{workload.product})}"], alone: [patroni-releases.postgresql]}
+  - {when: {workload.release: {present: true}}, unless: [<other-vendors>], alone: [patroni-releases.postgresql]}
+  - {when: {workload.release: none}, unless: [<other-vendors>], near: ["{=(support|can|ok|work|cluster|<machine>|{workload.product})}"], alone: [patroni-introduction.nodes]}
   - {unless: [<other-vendors>], alone: []}

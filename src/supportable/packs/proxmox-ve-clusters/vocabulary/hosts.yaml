@@ -18,7 +18,7 @@ topics:
     kind: integer
     phrases: ["{!one!} {number} [x] [(physical|identical)] {names} <machine> {!(per|(in|at|on) each)}"]
     near: [<pve>]
-    unless: [<guests>, "(add|grow|expand|more) ... <machine>"]
+    unless: [<guests>, "add ({number}|{ordinal}|another) [(more|new)] {names} <machine> {!{names} cluster}", "(grow|expand)"]
   proxmox-ha:
     name: high availability of Proxmox VE
     phrases: ["(ha|high-availability|highly available|automatic fail-over)"]

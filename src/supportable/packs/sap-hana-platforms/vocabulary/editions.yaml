@@ -38,6 +38,7 @@ phrases:
     near: ["{=for sap with}"]
     sets: {nodes.os.edition: for-sap}
     also: ["(image|marketplace|payg|pay as you go|on-demand)", "(no|without) (separate|own|extra|additional) [red hat] subscription"]
+  - {say: ["<no> extras!"], sets: {nodes.os.extended_support: none}}
   # The overlap of service packs is part of the edition for SAP; the last service pack of a release has none.
   - say: ["(espos|extended service pack overlap support)"]
     near: ["{=(for|4) sap}"]

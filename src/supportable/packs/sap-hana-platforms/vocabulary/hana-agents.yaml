@@ -49,12 +49,7 @@ topics:
     phrases: [saphanasrmultitarget <hook>]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>]
-  hana-sps-under-angi:
-    name: support package stack of the SAP HANA that SAPHanaSR-angi manages
-    kind: integer
-    phrases: ["sps {number}"]
-    near: ["{=angi}"]
-    sets: {workload.service_pack: $1}
+  hana-before-sps05: {name: SAP HANA before 2.0 SPS05}
 
 phrases:
   - say: ["[saphanasr] angi"]
@@ -74,3 +69,6 @@ phrases:
     unless: [angi]
     sets: {workload.hana_agents: sap-hana-sr}
     implies: {cluster.service: pacemaker}
+
+implied:
+  - {when: {workload.hana_agents: sap-hana-sr-angi, workload.service_pack: {below: 5}}, uses: hana-before-sps05, because: its support package stack}

@@ -101,8 +101,12 @@ topics:
 
 phrases:
   - {say: [persistent memory, pmem], uses: persistent-memory}
-  - {say: ["{=hana} (1|2) {!(<machine>|{names} <machine>|site|sid|tb|tenant|cluster)}"], release_of: sap-hana}
-  - {say: ["sps {number}"], sets: {workload.service_pack: $1}}
+  - {say: ["{=hana} 1 {=(sps|on|still|support)}"], sets: {workload.release: sap-hana-1.0}}
+  - {say: ["{=hana} 2 {=(sps|on|still|support)}"], sets: {workload.release: sap-hana-2.0}}
+  - {say: ["scale-up [[with] system replication]"], unless: [hana scale-up], sets: {workload.topology: scale-up-system-replication}}
+  - {say: ["scale-out [[with] system replication]"], unless: ["(hana|saphanasr) scale-out"], sets: {workload.topology: scale-out-system-replication}}
+  - {say: ["{=hana (scale-up|scale-out)} [with] system replication"], sets: {}}
+  - {say: [auto-start 0], sets: {uses.hana-autostart: false}}
   - {say: ["[(including|plus)] [(one|two)] stand-by [(node|host)] {!(site|system)}"], when: {workload.topology: scale-out-system-replication, nodes.os.release: {family: sles}, nodes.cloud: {is_not: azure}}, unless: [cost], sets: {workload.hana_standby_nodes: true}}
   # System replication is scaled up unless the question says otherwise.
   - {say: [hsr, "[hana] system replication"], near: ["{=scale-out}"], unless: ["scale-out [with] system replication"], sets: {}, implies: {workload.product: sap-hana}}
@@ -118,3 +122,9 @@ phrases:
   - {say: [<voter>], when: {workload.topology: scale-out-system-replication}, unless: [<other-software>], sets: {}, implies: {cluster.service: pacemaker}, also: [bw]}
   - {say: ["{!one!} {number} worker (node|host) {!(per|(at|on) each)}"], sets: {nodes: $1}}
   - {say: ["{number} worker (node|host) (per|(at|on) each) site"], sets: {nodes.in_the_end: $1 * 2}}
+
+implied:
+  # The rules on these topics are those of the guides for scale-up.
+  - when: {any: [{uses.hana-autostart: true}, {uses.hana-time-travel: true}, {uses.hana-third-site-in-cluster: true}]}
+    sets: {workload.topology: scale-up-system-replication}
+    because: no scale-out named

@@ -24,8 +24,7 @@ parts:
       - {uses: suscostopt-hook, applies: {workload.hana_scenario: cost-optimised}}
   - of: hana-scale-up-guide.angi-from-sps05
     rules:
-      - uses: hana-sps-under-angi
-        requires: {uses.hana-sps-under-angi: {at_least: 5}}
+      - uses: hana-before-sps05
         caps: non-supported
         failed: SAPHanaSR-angi manages an SAP HANA before 2.0 SPS05.
         fix: Update SAP HANA to revision 59.04 or later.
