@@ -11,12 +11,14 @@ from supportable.answer.settle import settle
 from supportable.answer.topics import conditions_of, fine_of
 from supportable.ask.combining import REFUSED
 from supportable.ask.reading import System, stated_facts
-from supportable.ask.systems import SYSTEM, Engine
+from supportable.ask.systems import Engine
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment, Item, deployment_of
 from supportable.facts.fact import ABSENT
+from supportable.facts.fields import USES
 from supportable.policy.clauses import fields_read
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN
+from supportable.policy.topics import topics_of
 
 _REST = Assumed("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was named.")
 _OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
@@ -68,7 +70,8 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
     read = {
         field for judged in (*holding, *settled.judged) if judged.code == TRUE for field in fields_read(judged.clause, judged.pack.matrices)
     }
-    stated = {field for field, value in stated_facts(system.deployment).items() if value is not ABSENT}
+    stated = {field for field, value in stated_facts(system.deployment).items() if value is not ABSENT and not field.startswith(USES)}
+    stated |= topics_of(system.deployment)
     if (
         not holding
         or unanswered.not_understood
@@ -84,7 +87,8 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
 
 
 def _is_against(judged: Judged, stated: set[str]) -> bool:
-    """Return whether a requirement fails, or a life cycle does not know the release. That of a system which nobody named does not count."""
+    """Return whether a requirement fails, or a life cycle does not know a release that is stated."""
     if judged.clause.kind != "requirement" or judged.code != UNKNOWN:
         return judged.clause.kind == "requirement" and judged.code == FALSE
-    return is_life_cycle(judged.pack) and (SYSTEM in stated or SYSTEM not in fields_read(judged.clause, judged.pack.matrices))
+    read = stated.intersection(fields_read(judged.clause, judged.pack.matrices))
+    return is_life_cycle(judged.pack) and any(field.endswith(("release", "version")) for field in read)

@@ -28,7 +28,7 @@ phrases:
   - {say: [<services>], near: ["{=ensa}"], unless: [hana], sets: {}}
   - {say: ["ensa 1"], unless: ["(hana|s 4|netweaver|windows)", <other-software>], sets: {workload.product: sap-netweaver}, implies: {cluster.service: pacemaker}}
   - {say: ["ensa 2"], unless: ["(hana|s 4|netweaver|windows)", <other-software>], sets: {workload.product: sap-s4hana}, implies: {cluster.service: pacemaker}}
-  - {say: ["s 4 hana (1809|1909|2020|2021|2022|2023|2025)"], sets: {workload.product: sap-s4hana}}
+  - {say: ["s 4 hana [(1809|1909|2020|2021|2022|2023|2025)]"], unless: ["(hsr|replication|scale-up|scale-out|saphanasr)", "s 4 hana (1511|1610|1709)"], sets: {workload.product: sap-s4hana}}
   - {say: ["[sap] (ecc [(6|6.0)]|netweaver (7.3|7.31|7.4|7.40|7.5|7.50|7.51|7.52))"], unless: ["(hana|s 4|ensa 2|ecc <ram>)"], near: ["{=(sap|netweaver|ascs|central services)}"], sets: {workload.product: sap-netweaver}}
   - {say: ["ascs [and ers]", "[for] sap central services"], unless: ["(hana|s 4|netweaver|ecc|ensa)"], sets: {workload.product: sap-netweaver}}
   # Here the answer depends on whether they are those of NetWeaver (ENSA1) or of S/4HANA (ENSA2).
