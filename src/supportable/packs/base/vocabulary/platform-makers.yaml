@@ -16,6 +16,6 @@ phrases:
 
 implied:
   # These makers have no pack.
-  - near: ["{=((does|will|would|did) (citrix|veritas) [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) (citrix|veritas))}"]
+  - near: ["((does|will|would|did) (citrix|veritas) [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) (citrix|veritas))"]
     uses: support-by-the-platform-maker
     because: its maker is asked

@@ -24,6 +24,6 @@ implied:
   - {when: {cluster.nodes_share_host: false}, unless: [<other-vendors>], alone: [primecluster-guide.guests]}
   - {unless: [<other-vendors>], alone: []}
   - when: {any: [{nodes.os.release: {present: true}}, {workload.product: {present: true}}]}
-    near: ["{=((does|will|would|did) fujitsu [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) fujitsu)}"]
+    near: ["((does|will|would|did) fujitsu [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) fujitsu)"]
     uses: support-by-the-platform-maker
     because: Fujitsu is asked

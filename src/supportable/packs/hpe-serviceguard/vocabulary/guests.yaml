@@ -21,6 +21,6 @@ implied:
   - {when: {cluster.version: {below: 11.20.20}}, near: ["{=(<vm>|virtual)}"], unless: [<other-vendors>], alone: [serviceguard-11.20.10.guests-not-hosts]}
   - {unless: [<other-vendors>], alone: []}
   - when: {not: {cluster.version: {at_most: "11.99"}}}
-    near: ["{=((does|will|would|did) (hpe|hp) [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) (hpe|hp))}"]
+    near: ["((does|will|would|did) (hpe|hp) [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) (hpe|hp))"]
     uses: support-by-the-platform-maker
     because: HPE is asked

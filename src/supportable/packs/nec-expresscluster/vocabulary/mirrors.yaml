@@ -17,6 +17,6 @@ topics:
 
 implied:
   - when: {workload.product: {is_not: exchange-server}}
-    near: ["{=((does|will|would|did) nec [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nec)}"]
+    near: ["((does|will|would|did) nec [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nec)"]
     uses: support-by-the-platform-maker
     because: NEC is asked

@@ -14,6 +14,6 @@ phrases:
 
 implied:
   - when: {nodes.nutanix_aos_version: none, uses.nutanix-volume-groups: none, any: [{nodes.os.release: {present: true}}, {workload.product: {present: true}}]}
-    near: ["{=((does|will|would|did) nutanix [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nutanix)}"]
+    near: ["((does|will|would|did) nutanix [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nutanix)"]
     uses: support-by-the-platform-maker
     because: Nutanix is asked

@@ -14,6 +14,8 @@ phrases:
     near: ["{=(oracle|<rac>|<grid>)}"]
     release_of: oracle-database
   - {say: ["(ru|release update|base release|patched [up] to [(ru|release update)]) {={workload.release=oracle-database}}"], sets: {}}
+  # The release again, with its update: 19c with RU 19.24.
+  - {say: ["{workload.release=oracle-database} {=... (ru|release update|version) {workload.release=oracle-database}}"], unless: ["(upgrade|from)"], sets: {}}
   # The installation guide of Grid Infrastructure is that of RAC.
   - say: ["[oracle] <grid> {=(18|19|21|{workload.release=oracle-database})}"]
     unless: [<no-rac>]

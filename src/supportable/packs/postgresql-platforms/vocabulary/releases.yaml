@@ -1,5 +1,6 @@
 # Words for the releases of PostgreSQL.
 
 phrases:
-  - {say: ["pg {=(9.6|10|11|12|13|14|15|16|17|18)}"], reads_as: postgresql}
+  - {say: ["{=pg} {version} {!<machine>}"], release_of: postgresql}
+  - {say: ["pg {={workload.release=postgresql}}"], sets: {}}
   - {say: ["{=version} {version}", "{=(postgres|postgresql) {version} to} {version}"], when: {workload.product: postgresql}, unless: ["(patroni|paf|etcd|{nodes.os.release}) version"], release_of: postgresql}

@@ -1,11 +1,12 @@
 # Words about clusters of Proxmox VE hosts. Where a guest's system is named, nodes, latency and QDevice are those of the guests.
+# "Corosync" is read as "interconnect": see systems.yaml.
 
 context: {nodes.hypervisor: proxmox-ve, nodes.os.release: none, workload.product: none}
 
 terms:
   pve: "{=(proxmox|pve)}"
   guests: "(linux|pacemaker|(guest|failover) cluster|cluster of <vm>)"
-  qdevice: "[(corosync|external)] (q-device|qnetd|quorum device)"
+  qdevice: "[(interconnect|external)] (q-device|qnetd|quorum device)"
   latency: "(latency|rtt|round-trip [time]|ping)"
   free-repository: "([pve] no-subscription [[package] (repo|repository)]|(free|community|non-subscription) [package] (repo|repository))"
   by-the-vendor: "(response time|sla|ticket|portal|(vendor|official|commercial|enterprise) support|support (us|me|from|case))"
@@ -75,9 +76,9 @@ topics:
   corosync-on-storage-network:
     name: Corosync on the network of the storage
     phrases: ["(share ~ [same]|same) (network|nic|link)"]
-    near: ["{=corosync}", "{=(ceph|storage|iscsi|nfs)}"]
+    near: ["{=interconnect}", "{=(ceph|storage|iscsi|nfs)}"]
     unless: ["(fall-back|second|backup)"]
-  dedicated-corosync-network: {name: a network of its own for Corosync, phrases: ["(dedicated|separate) [corosync] (network|nic|link)"]}
+  dedicated-corosync-network: {name: a network of its own for Corosync, phrases: ["(dedicated|separate) [interconnect] (network|nic|link)"]}
   joining-host-with-guests:
     name: joining a host that holds guests
     phrases: ["{=<machine> ~} [(existing|running!)] (vms!|guests!|containers!)"]

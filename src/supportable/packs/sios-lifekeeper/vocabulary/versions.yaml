@@ -14,6 +14,6 @@ phrases:
 
 implied:
   - when: {nodes.os.release: {none_of: [rhel-7, rhel-8, rhel-9]}}
-    near: ["{=((does|will|would|did) sios [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) sios)}"]
+    near: ["((does|will|would|did) sios [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) sios)"]
     uses: support-by-the-platform-maker
     because: SIOS is asked
