@@ -7,9 +7,9 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from supportable.ask.hearing import hear
 
 from supportable import Advisor
+from supportable.ask.reading import parse
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()
@@ -45,7 +45,7 @@ def answer(words):
 )
 def test_the_time_that_is_asked_about_is_the_day_that_is_judged(words, day):
     """A time that holds today, dates something else, may be a release or does not exist leaves the day as it is."""
-    assert hear(words, DAY).day == day
+    assert parse(words, DAY).day == day
 
 
 def test_a_day_of_the_story_may_be_the_day_of_asking():
@@ -83,7 +83,7 @@ def test_an_answer_for_another_day_says_so(command):
 )
 def test_nodes_are_added_up(words, nodes):
     """The cluster is judged at the size that it comes to; numbers of other things do not change it."""
-    assert len(hear(words).deployment.listing("nodes").items) == nodes
+    assert len(parse(words).deployment.listing("nodes").items) == nodes
 
 
 @pytest.mark.parametrize(
@@ -143,7 +143,7 @@ def test_the_vendor_who_is_asked_answers_where_only_another_is_silent(words, sta
 
 def test_a_word_that_only_begins_with_a_name_states_nothing():
     """PowerShell is no processor."""
-    assert "nodes.os.architecture" not in hear("Exchange SE with PowerShell", DAY).deployment.listing("nodes").items[0].values
+    assert "nodes.os.architecture" not in parse("Exchange SE with PowerShell", DAY).deployment.listing("nodes").items[0].values
 
 
 def test_a_yes_names_what_it_left_out():
@@ -208,6 +208,6 @@ PARTS = (
 
 @settings(max_examples=150)
 @given(st.lists(st.sampled_from(PARTS.split()), max_size=12).map(" ".join))
-def test_any_order_of_such_words_is_heard(text):
+def test_any_order_of_such_words_is_read(text):
     """No error, and a day is one that the calendar has."""
-    assert len(hear(text, DAY).day) in (0, len(DAY))
+    assert len(parse(text, DAY).day) in (0, len(DAY))

@@ -7,9 +7,9 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from supportable.ask.hearing import TEXT_MAX
 
 from supportable import Advisor
+from supportable.search.query import TEXT_MAX
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()
@@ -38,7 +38,7 @@ def test_what_stands_around_a_question_does_not_change_its_answer(post, question
     assert (found.status, found.headline.partition(". Not judged")[0]) == (status, answer(question).headline)
 
 
-def test_what_was_passed_over_or_mended_is_shown():
+def test_what_was_passed_over_or_corrected_is_shown():
     """Nothing is dropped or changed without a word."""
     found = answer("We have SQL Server 2014. Our bakery waits. Is SQL Sever 2022 suported on Windows Server 2025?")
 

@@ -7,8 +7,8 @@ import json
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from supportable.ask.hearing import deployment_of_words
 
+from supportable.ask.reading import deployment_of_words
 from supportable.facts.fact import ABSENT
 
 STATED = {

@@ -6,12 +6,12 @@ import json
 
 import jsonschema
 import pytest
-from supportable.ask.everyday_words import EVERYDAY
-from supportable.ask.hearing import hear
-from supportable.ask.weight import is_turning
 
 from supportable import Advisor
+from supportable.ask.reading import parse
+from supportable.ask.relevance import is_turning
 from supportable.authoring.schemas import schema
+from supportable.language.words import word_list
 
 DAY = "2026-12-18"
 ADVISOR = Advisor()
@@ -58,7 +58,7 @@ def test_what_only_looks_needless_is_no_yes(words):
 
 def test_no_word_of_daily_life_denies_counts_or_compares():
     """Such a word would be passed over in the question itself."""
-    assert [one for one in sorted(EVERYDAY) if is_turning(one) and not one.startswith("un")] == []
+    assert [word for word in sorted(word_list("everyday")) if is_turning(word) and not word.startswith("un")] == []
 
 
 @pytest.mark.parametrize(
@@ -75,7 +75,7 @@ def test_no_word_of_daily_life_denies_counts_or_compares():
 )
 def test_the_day_of_a_question_may_stand_anywhere(words, day):
     """A time is that of the question before its verb and in a note, and not where it dates the system."""
-    assert hear(words, DAY).day == day
+    assert parse(words, DAY).day == day
 
 
 @pytest.mark.parametrize(

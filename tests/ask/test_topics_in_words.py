@@ -5,12 +5,10 @@ from __future__ import annotations
 import os
 
 import pytest
-from supportable.answer.when import FAMILY
-from supportable.ask.hearing import deployment_of_words
 
 from shipped import shipped_packs
 from supportable import Advisor
-from supportable.ask.practices import SIZED, SUBJECTS
+from supportable.ask.reading import deployment_of_words
 from supportable.ask.reply import reply
 from supportable.facts.fields import FIELDS
 from supportable.policy.cache_files import cache_folder
