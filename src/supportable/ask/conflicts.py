@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from supportable.ask.context import Context, facts_of
 from supportable.ask.matching import Fields
 from supportable.ask.statements import RELEASES, Span, Statement, Statements
 from supportable.evidence.names import name_of
+from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.newer import BELONGS_TO
 from supportable.language.tokens import COMMA
@@ -38,7 +39,7 @@ class Resolved(NamedTuple):
 class _Side(NamedTuple):
     """One value of a field, and the statements that give it or belong to it: `SQL Server 2016` and `SP3`."""
 
-    value: object
+    value: Value | _Absent
     statements: tuple[Statement, ...]
 
 
@@ -135,10 +136,10 @@ class Resolver:
         if keeps in ("first", "last"):
             return sides[0 if keeps == "first" else -1]
         if keeps in ("newer", "older"):
-            keys = [FIELDS[field].order_key(side.value) for side in sides]  # type: ignore[arg-type]
+            keys: list[Any] = [None if isinstance(side.value, _Absent) else FIELDS[field].order_key(side.value) for side in sides]
             if None in keys or len({key[0] for key in keys if FIELDS[field].ordered and isinstance(key, tuple)}) > 1:
                 return None
-            return sides[keys.index((max if keeps == "newer" else min)(keys))]  # type: ignore[type-var]
+            return sides[keys.index((max if keeps == "newer" else min)(keys))]
         if keeps == "asked":
             asked = [side for side in sides if any(self.is_asked(statement.first) for statement in side.statements)]
             return asked[0] if len(asked) == 1 else None
@@ -161,7 +162,7 @@ def _stated(statement: Statement) -> Fields:
 
 
 def _sides(found: Sequence[Statement], field: str) -> list[_Side]:
-    sides: dict[object, list[Statement]] = {}
+    sides: dict[Value | _Absent, list[Statement]] = {}
     current: list[Statement] = []
     for statement in sorted(found, key=lambda statement: statement.first):
         facts = {**statement.implied, **statement.fields}
@@ -200,11 +201,13 @@ def _keeping(system: Resolved, field: str, kept: _Side, sides: Sequence[_Side]) 
 
 def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side]) -> Resolved:
     """Return the system in which a phrase counts before a name and a denial before a mere mention; what loses is not recognised."""
-    denied = [side for side in sides if any(statement.denied for statement in side.statements)]
+    # Among the fields of a cluster, "no" means that something is switched off.
+    is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
+    denied = [side for side in sides if (is_switch and side.value is False) or any(statement.denied for statement in side.statements)]
     if denied and all(own.last - own.first == 1 for side in sides if side is not denied[0] for own in side.statements):
         return _keeping(system, field, denied[0], sides)
     by_phrase = [side for side in sides if any(statement.phrase for statement in side.statements)]
     with_release = [side for side in sides if field == _PRODUCT and any(RELEASES[0] in own.fields for own in side.statements)]
-    kept = next(iter(with_release or by_phrase or (sides if field == _PRODUCT else ())), _Side(None, ()))
+    kept = next(iter(with_release or by_phrase or (sides if field == _PRODUCT else ())), _Side(ABSENT, ()))
     lost = [own for side in sides if side is not kept for own in side.statements if not own.phrase or len(own.fields) == 1]
     return _keeping(system, field, kept, sides)._replace(doubtful=(*system.doubtful, *((own.first, own.last) for own in lost)))

@@ -84,9 +84,10 @@ def value_of(field: str, setting: Setting, slots: Sequence[Slot], nodes: int | N
     given: dict[int | str, Slot | None] = {"$nodes": nodes, **{f"${number}": slot for number, slot in enumerate(slots, 1)}}
     terms = [[factor if isinstance(factor, int) else given.get(factor) for factor in term] for term in setting.terms]
     factors = [factor for term in terms for factor in term]
-    if all(isinstance(factor, (int, float)) for factor in factors) and (field not in FIELDS or FIELDS[field].kind == "integer"):
+    numbers = [[factor for factor in term if isinstance(factor, (int, float))] for term in terms]
+    if numbers == terms and (field not in FIELDS or FIELDS[field].kind == "integer"):
         # A fraction over a limit is over the limit.
-        return ceil(sum(prod(term) for term in terms))  # type: ignore[arg-type]
+        return ceil(sum(map(prod, numbers)))
     if len(factors) != 1 or factors[0] is None or field not in FIELDS:
         return None
     try:

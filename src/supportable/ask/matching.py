@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 from supportable.evidence.names.understanding import Understood
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
-from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Template, first_words
+from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Part, Template, first_words
 from supportable.language.tokens import COMMA, STOP, Token
 from supportable.language.words import word_list
 
@@ -62,8 +64,16 @@ class Text:
 
     def span(self, start: int, end: int) -> tuple[int, int] | None:
         """Return the tokens that lie in a part of the text."""
-        inside = [place for place, token in enumerate(self.tokens) if token.start < end and start < token.end]
-        return (inside[0], inside[-1] + 1) if inside else None
+        first = bisect_right(self.tokens, start, key=lambda token: token.end)
+        last = bisect_left(self.tokens, end, key=lambda token: token.start)
+        return (first, last) if first < last else None
+
+    @cached_property
+    def _towns(self) -> dict[int, tuple[str, ...]]:
+        """The words of each town, by the token at which it begins."""
+        words, towns = [token.text for token in self.tokens], word_list("towns")
+        runs = ((place, tuple(words[place : place + length])) for place in range(len(words)) for length in (1, 2, 3))
+        return {place: run for place, run in runs if "_".join(run) in towns}
 
     def matches(self, template: Template) -> list[Match]:
         """Return the match from each token on that takes most tokens, and of these the shortest."""
@@ -97,21 +107,21 @@ class Text:
         if index == len(template):
             yield match
         elif self._steps < STEPS_MAX:
-            for longer in self._part(*template[index], match):
+            for longer in self._part(template[index], match):
                 yield from self._sequence(template, index + 1, longer)
 
-    def _part(self, kind: str, content: Template | tuple[Template, ...] | str, match: Match) -> Iterator[Match]:
-        place = match.last
+    def _part(self, part: Part, match: Match) -> Iterator[Match]:
+        place, (kind, content) = match.last, part
         if kind in (WORD, EXACT):
             if place < len(self.tokens) and self.tokens[place][kind == EXACT] == content:
                 yield Match(match.first, place + 1, (*match.taken, place), match.slots)
         elif isinstance(content, str):
             yield from self._gap(content, match) if kind == GAP else self._slot(content, match)
         elif kind == CHOICE:
-            yield from (longer for option in content for longer in self._sequence(option, 0, match))  # type: ignore[arg-type]
+            yield from (longer for option in content for longer in self._sequence(option, 0, match))
         elif kind == BESIDE:
-            yield from (longer._replace(taken=match.taken) for longer in self._sequence(content, 0, match))  # type: ignore[arg-type]
-        elif kind == NOT_BEFORE and next(self._sequence(content, 0, match), None) is None:  # type: ignore[arg-type]
+            yield from (longer._replace(taken=match.taken) for longer in self._sequence(content, 0, match))
+        elif kind == NOT_BEFORE and next(self._sequence(content, 0, match), None) is None:
             yield match
 
     def _gap(self, kind: str, match: Match) -> Iterator[Match]:
@@ -130,8 +140,11 @@ class Text:
 
     def _slot(self, slot: str, match: Match) -> Iterator[Match]:
         place = match.last
-        found = None if place >= len(self.tokens) else self._name(slot, place) if "." in slot else self._amount(slot, place)
-        if found is not None:
+        if slot in ("town", "other-town"):
+            town = self._towns.get(place)
+            if town and (slot == "town" or town != next(iter(self._towns.values()))):
+                yield match._replace(last=place + len(town), taken=(*match.taken, *range(place, place + len(town))))
+        elif place < len(self.tokens) and (found := self._name(slot, place) if "." in slot else self._amount(slot, place)):
             yield Match(match.first, found[1], (*match.taken, *range(place, found[1])), (*match.slots, found[0]))
 
     def _name(self, slot: str, place: int) -> tuple[Slot, int] | None:
@@ -148,17 +161,19 @@ class Text:
         token = self.tokens[place]
         if slot == "ordinal":
             return None if token.ordinal is None else (token.ordinal, place + 1)
-        if slot == "version":
-            return (token.text, place + 1) if token.text.replace(".", "").isdecimal() else None
+        if slot in ("version", "domain"):
+            return (token.text, place + 1) if (token.is_domain if slot == "domain" else token.text.replace(".", "").isdecimal()) else None
         if token.number is None or (slot == "year" and not (len(token.text) == 4 and 1995 < token.number < 2040)):
             return None
         name = self.name_at.get(place)
-        # The number in `x64` counts nothing; one after a product may be its version, or not.
-        if slot != "year" and name and name.first < place and not any(field.endswith("version") for field in name.meanings[0]):
+        following = self.tokens[place + 1].stem if place + 1 < len(self.tokens) else ""
+        # The number in `x64` counts nothing; one after a product may be its version, and before "host" it is.
+        may_count = name and following != "host" and any(field.endswith("version") for field in name.meanings[0])
+        if slot != "year" and name and name.first < place and not may_count:
             return None
         if slot == "number" and name and len(token.text) == 4:
             return None
         if slot not in _UNITS:
             return token.number, place + 1
-        unit = _UNITS[slot].get(self.tokens[place + 1].stem) if place + 1 < len(self.tokens) else None
+        unit = _UNITS[slot].get(following)
         return None if unit is None else (token.number * unit, place + 2)

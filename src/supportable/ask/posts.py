@@ -15,6 +15,10 @@ _AROUND = re.compile(
     r"|(?<![\w.-])(?:(?!CU|SP|RU|SU|DC|Win|WS)[a-z][a-z-]{1,12}0[1-46-79]|(?:node|srv|host|mbx)[1-9a-d])(?![\w-]|\.\w)"
     r"|[*`\"“”]"
 )
+_LABEL = r"(?:node|server|host|member|replica) ?"
+_TWO_NODES = re.compile(rf"(?i)\b{_LABEL}(?:1|(?-i:A))\b:?(?P<told>[^?]{{3,70}}?),?(?: and)? {_LABEL}(?:2|(?-i:B))\b:?")
+_ONE_NODE = re.compile(r"(?i)(?<![\w.-])(?<!and )node[1-9a-d](?= (?:runs|is|has|hosts|holds|also)\b)")
+_NEGATIVE_QUESTION = re.compile(r"(?i)(?:^|(?<=[.?!] ))(is|are)n't(?=(?:[^,;.?]|\.\d){1,200}\?)")
 _WRITTEN_OUT = {"w/o": "without", "w/": "with ", "b/c": "because", "b/w": "between", "y/n": ""}
 _SHORT = re.compile(r"(?i)(?<![\w/])(?:(?:w/o|b/c|b/w|y/n)(?![\w/])|w/)")
 _END = re.compile(r"(?<=[.?!])(?<!e\.g\.)(?<!i\.e\.)(?<!\bvs\.)(?<!\betc\.)(?<!\bmax\.) ")
@@ -32,9 +36,19 @@ def bare(text: str) -> str:
 
     >>> bare("Re: Hi all. Do **SQL01** and SQL02 need it? https://example.com/sql-2016 Regards")
     'Hi all. Do and need it? Regards'
+    >>> bare("node1 Acme 8, node2 Acme 9. Isn't that allowed?")
+    'one node Acme 8 and the other node Acme 9. Is that allowed?'
     """
     text = _SHORT.sub(lambda word: _WRITTEN_OUT[word[0].casefold()], " ".join(text.replace("\u2019", "'").split()))
-    return " ".join(_AROUND.sub(" ", text).split())
+    return " ".join(_AROUND.sub(" ", _with_numbered_nodes(_NEGATIVE_QUESTION.sub(r"\1", text))).split())
+
+
+def _with_numbered_nodes(text: str) -> str:
+    """Return the text with "one node" and "the other node" for numbered nodes of which it tells something."""
+    text = _TWO_NODES.sub(
+        lambda nodes: f"one node{nodes['told']} and the other node" if re.search(r"\d|\w\.\w", nodes["told"]) else nodes[0], text
+    )
+    return _ONE_NODE.sub("one node", text) if len(_ONE_NODE.findall(text)) == 1 else text
 
 
 def sentences_of(text: str) -> list[str]:

@@ -21,7 +21,7 @@ from supportable.evidence.names.telling import told
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import ABSENT, ASKED, QUESTION, Listed, Observation, Source, Words
 from supportable.facts.fields import FIELDS, family_of
-from supportable.policy.phrases import COUNTS, NODES, NODES_ADDED, NODES_IN_THE_END, phrases_for
+from supportable.policy.phrases import COUNTS, MOST_NODES, NODES, NODES_ADDED, NODES_IN_THE_END, phrases_for
 from supportable.policy.question import Question
 from supportable.search.query import TEXT_MAX
 
@@ -113,8 +113,8 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     named = [*(facts for _, facts in stated), *(kind for statement in kinds for kind in statement.differ)]
     known = {field for facts in named for field in facts}
     families = {field: families for field, families in read.families.items() if field not in known}
-    entries = phrases_for("implied", read.text.stems)
-    implied = implied_by(read.text, named, families, entries=entries, clustered=is_clustered(system.found, read.cues), nodes=count)
+    entries, nodes_tried = phrases_for("implied", read.text.stems), count or (2 if MOST_NODES in read.cues else None)
+    implied = implied_by(read.text, named, families, entries=entries, clustered=is_clustered(system.found, read.cues), nodes=nodes_tried)
     added = [(entry.because, facts) for entry, facts in implied.entries if facts]
     is_single = not (count or kinds) and any(facts.get("cluster.service") is ABSENT for facts in (*named, *(facts for _, facts in added)))
     size = 1 if is_single else count or max([2, *(len(statement.differ) for statement in kinds)])
@@ -138,7 +138,8 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
         if entry.provided
     )
     alone = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
-    made = System(assemble(QUESTION, seen), " and ".join(system.label), implied.candidates, conditions)
+    label = "{} ({})".format(*system.label) if len(system.label) > 1 else "".join(system.label)
+    made = System(assemble(QUESTION, seen), label, implied.candidates, conditions)
     return made._replace(alone=tuple(clause for clauses in alone for clause in clauses) if alone else None), left
 
 

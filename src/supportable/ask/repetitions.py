@@ -37,14 +37,15 @@ def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[ob
         technical = any(start < clause.end() and clause.start() < end for start, end in understood)
         for word in _WORD.finditer(text, *clause.span()):
             before, after = text[clause.start() : word.start()], text[word.end() : clause.end()]
+            nearby = before[-40:]
             if _DENIAL.fullmatch(word[0]):
                 needless = not technical and _denies_no_part(before, after)
             elif stem_of(word[0].lower()) in map(str, numbers):
-                needless = not _MORE.search(before) and (
-                    _stands_alone(after) or bool(_POINTING.search(before) and _OF_THE_NODES.match(after))
+                needless = not _MORE.search(nearby) and (
+                    _stands_alone(after) or bool(_POINTING.search(nearby) and _OF_THE_NODES.match(after))
                 )
             else:
-                named = not word[0].islower() or _POINTING.search(before) is not None
+                named = not word[0].islower() or _POINTING.search(nearby) is not None
                 needless = named and word[0].casefold() in said and not is_turning(word[0]) and _stands_alone(after)
             if needless and not any(start <= word.start() < end for start, end in understood):
                 yield word.span()

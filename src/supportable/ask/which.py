@@ -34,7 +34,8 @@ def which(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
     if product not in FIELDS["workload.release"].family_names or (release is None) == (system is None):
         return None
     # The tables know pairs alone; with more facts each release has to be judged whole.
-    if any(not words.fields or not all(name.endswith(_OF_A_PAIR) for name, _ in words.fields) for words in deployment.words):
+    stated = [words for words in deployment.words if not words.implied]
+    if any(not words.fields or not all(name.endswith(_OF_A_PAIR) for name, _ in words.fields) for words in stated):
         return None
     asked = "workload.release" if release is None else "nodes.os.release"
     families = FIELDS[asked].families if asked == "nodes.os.release" else [FIELDS[asked].family(str(product))]

@@ -25,7 +25,9 @@ _SIGNS = {"->": "to", "→": "to", "&": "and", "+": "and", ";": COMMA, "?": STOP
 _NOT = {"can't": "can", "cannot": "can", "won't": "will"}
 _WHOLE = frozenset({"has", "was", "his", "this", "yes", "does", "thing", "string", "spring", "during", "need", "speed", "seed", "plus"})
 _AMERICAN = (("isation", "ization"), ("ise", "ize"), ("ising", "izing"), ("centre", "center"), ("fibre", "fiber"), ("licence", "license"))
+_DOMAIN = r"(?<![\w./@-])(?:[A-Za-z][\w-]{0,62}\.){1,6}(?i:com|net|org|local|lan|corp|int|internal|example|de)(?![\w-]|[/.]\w)"
 _TOKEN = re.compile(
+    rf"{_DOMAIN}|"
     r"\d{1,3}(?:,\d{3})+(?!\d)|\d{1,3}(?:st|nd|rd|th)\b|\d+(?:\.\d+)*|[^\W\d_]+(?:'[a-z]{1,2}\b)?|->|[→&+,;]|[.?!](?=\s|$)|(?<= )-(?= )"
 )
 
@@ -42,6 +44,11 @@ class Token(NamedTuple):
     def number(self) -> float | None:
         """The number that it is, if any."""
         return float(self.stem) if self.stem[0].isdigit() and len(self.stem) < 13 and self.stem.replace(".", "", 1).isdecimal() else None
+
+    @property
+    def is_domain(self) -> bool:
+        """Whether it is a name in the DNS, such as `east.example.com`."""
+        return self.text[0].isalpha() and "." in self.text
 
     @property
     def ordinal(self) -> int | None:

@@ -4,6 +4,8 @@ terms:
   kind: "(physical|virtual|cluster|mailbox|new|fresh|spare|identical|bare-metal|certified|validated|file|full|small|existing|production|failover|domain-joined|workgroup|ordinary|plain|dedicated|server)"
   counted: "{names} [{=<kind>}] {names} [{=<kind>}] {names}"
   really: "[(really|still|even|actually)]"
+  place: "({town}|[(one|other|another|first|second|main|primary|secondary|dr)] <site>|other|another|hq|dr)"
+  there: "[<machine>] [(is|are)] (in|at) <place>"
   grow: "(grow|expand|extend|scale|go|come|increase|bring|take|shrink|reduce)"
 
 phrases:
@@ -11,15 +13,16 @@ phrases:
   - say:
       - "(do|does|will|would) (i|we|you|one) <really> (need|have to (use|have|configure)) {!to}"
       - "{=(do|does) ...} <really> (need|require) {!to}"
-      - "is {!not} ... <really> (required!|mandatory|necessary|needed!|optional)"
+      - "is {!not} {!... or is} ... <really> (required!|mandatory|necessary|needed!|optional)"
       - "(do|does|did|have|has) not (have|use|buy|bought|purchase|pay for|paid for|got)"
-      - "[have] never (configured|set up|added|ran|run|bought|done|use|take)"
+      - "[have] never (configured|set up|been through|added|ran|run|bought|done|use|take)"
       - "(decided against|no longer (use|have)|stopped using|get rid of|omit|leave out)"
     unless: ["(same|identical|matching)", "(i|we) need to"]
     reads_as: without
   - say: ["{=(must|(have|need) to|need|require|necessary|required|mandatory) ...} [exactly] [exact] (same|identical|matching)"]
     near: ["(do|does|must|is it)"]
     reads_as: different
+  - {say: ["{=(can|may|could) (i|we)} not [(have|use|run|go|grow)] (more than|beyond) {number}"], reads_as: $1 + 1}
   - {say: ["(more than|beyond|mehr als) {number}"], unless: ["(no|not|never) [(have|need|use|run|go|grow)] (more than|beyond)", "beyond {year}"], reads_as: $1 + 1}
   - {say: ["(no|not|never) [(have|need|use|run|go|grow)] (more than|beyond) {number}"], reads_as: $1}
   - {say: ["or ((do|does|will|would) ... (need|have to)|(must|should) (i|we|it|they)|only|just|is it only)"], cue: skips-clause}
@@ -34,7 +37,7 @@ phrases:
       - "[(is|are|was|ist)] (not|nicht) (enabled|used|configured|active|in use|aktiv|aktiviert|konfiguriert|genutzt|eingerichtet)"
       - "(no|nein|aus|0) {=,}"
     cue: denies-previous
-  - {say: ["(to|onto|into|auf|nach) [new]"], cue: towards}
+  - {say: ["(to|onto|into|auf|nach) [new]", "{=(replace|swap) ...} (with|by|for) [new]"], cue: towards}
   - {say: ["(or|and) (later|newer|higher|above|up {!to})", onward], cue: or-later}
   - {say: ["(or|and) (older|earlier|lower|below)"], cue: or-earlier}
   - say: ["(which|what|welche|welcher|welches) [(is|are)] [supported] [server] {=(version|release|os|operating|betriebssystem|platform|linux|{workload.product}|{nodes.os.release})}"]
@@ -54,8 +57,13 @@ phrases:
     cue: cluster
 
   - {say: ["{!one!} {number} [x] <counted> <machine> {!{year}}"], sets: {nodes: $1}}
-  - {say: ["{!one!} {number} [x] <counted> <vm>", "{number} x {=({nodes.os.release}|dell|hpe|lenovo|fujitsu)}"], sets: {nodes: $1}, weak: true}
-  - {say: ["{number} x {=...} and {number} x"], sets: {nodes: $1 + $2}}
+  - {say: ["{!one!} {number} [x] <counted> <vm>"], sets: {nodes: $1, nodes.virtual: true}, weak: true}
+  - {say: ["{number} x {=({nodes.os.release}|dell|hpe|lenovo|fujitsu)}"], sets: {nodes: $1}, weak: true}
+  - {say: ["{number} x {=...} and {number} x", "{number} <node> (and|plus) {number} <node>"], sets: {nodes: $1 + $2}}
+  - say: ["{number} <counted> <machine> <there> (,|[,] and|plus) {number} <there>"]
+    sets: {nodes.in_the_end: $1 + $2, cluster.geographically_dispersed: true}
+  - say: ["{number} <counted> <machine> <there> , {number} <there> [,] and {number} <there>"]
+    sets: {nodes.in_the_end: $1 + $2 + $3, cluster.geographically_dispersed: true}
   - {say: ["single (node|machine|member)", "one node {={names} cluster}"], sets: {nodes: 1}}
   - {say: ["{ordinal} [cluster] <node>"], near: [<joining>], sets: {nodes.in_the_end: $1}}
   - {say: ["<grow> [(it|out|up|down|cluster)] to {number} [<machine>]", "from {=...} to {number} <machine>", "{number} [<machine>] in total"], clustered: true, sets: {nodes.in_the_end: $1}}
@@ -66,6 +74,8 @@ phrases:
     sets: {nodes.in_the_end: $1 * $2, cluster.geographically_dispersed: true}
   - {say: ["{number} <counted> <machine> (per|(in|at|on) (each|every)) <site>"], sets: {nodes.in_the_end: $1 * 2, cluster.geographically_dispersed: true}}
 
+  - {say: ["{=from {nodes.hypervisor_version} to} {version} {!<machine>}"], sets: {nodes.hypervisor_version: $2}}
+
   # Words that would open or change a name beside them.
   - {say: [before, until, as, "on-prem", on-premises], sets: {}}
 
@@ -74,8 +84,19 @@ implied:
   - {when: {nodes.live_migration: true, nodes.hypervisor: {present: true}}, sets: {nodes.cloud: none}, because: no cloud named}
 
 pairs:
-  - {pair: [nodes.os.release, nodes.os.service_pack, nodes.os.minor_release, nodes.os.architecture], keeps: both, clustered: true, near: ["(<rolling>|<joining>|<one-node>|same {names} cluster)"], also: ["(temporary|temporarily|together|upgrade|different|other|another)"]}
+  - {pair: [nodes.os.release, nodes.os.service_pack, nodes.os.minor_release, nodes.os.architecture], keeps: both, clustered: true, near: ["(<rolling>|<joining>|<one-node>|same {names} (cluster|{workload.topology}))"], also: ["(temporary|temporarily|together|upgrade|different|other|another)"]}
   - {pair: workload.release, keeps: both, clustered: true, other: {workload.release: nodes.workload_release}, near: ["(<rolling>|<joining>|<one-node>|(same|one) {workload.topology})"], also: ["(temporary|temporarily|together|different|other|another|same)"]}
-  - {pair: any, keeps: target, near: ["(move|migrate|migration|switch|change|shift|go|re-host|re-platform|replace|swap|convert)"]}
+  - {pair: nodes.domain, keeps: both, unless: ["(move|migrate|migration|rename|change)"], also: ["(one [<machine>]|other)"]}
+  # A live migration or a switchover stays inside one cluster, so what it leaves remains part of the system.
+  - pair: any
+    keeps: target
+    near: ["(move|migrate|migration|switch|change|shift|go|went|re-host|re-platform|replace|swap|convert)"]
+    unless: ["(live-migrate|live-migration|switch-over) ... from"]
   - {pair: [nodes.os.release, nodes.os.service_pack, nodes.os.minor_release, nodes.os.architecture], keeps: both, clustered: true, near: ["(and|und|plus)"], unless: [<upgrade>, "{nodes.os.release} ... (and|und) ... (distributed|clusters!)"]}
-  - {pair: any, keeps: asked, unless: [<joining>, <upgrade>, co-exist]}
+  # The story's system is not replaced where the question compares with it, or is about one of its nodes.
+  - pair: any
+    keeps: asked
+    unless:
+      - "(<joining>|<upgrade>|co-exist|<one-node>)"
+      - "(like {!(to|know)}|than|as (on|in|with)|minimum|or (is|are|without))"
+      - "(can|may|could) [one] (node!|member!|replica!)"

@@ -3,6 +3,7 @@
 terms:
   host: "[(big|large|small|physical|underlying|hypervisor|virtualization)] {names} (host|hypervisor|{={nodes.hypervisor}} (server|box|machine))"
   virtual: "(virtual|virtualize|virtuell|vm|guest|hypervisor|cloud|{nodes.hypervisor}|{nodes.cloud})"
+  elsewhere: "(<witness>|qnetd|q-device|user|mailboxes!|client|clusters!|distributed|move|migrate|migration)"
   briefly: "(temporary|temporarily|briefly|during|transition|mixed [os] mode|drain|evict|rejoin|reinstall|period|[(few|couple of|{number})] (day|week|weekend))"
 
 phrases:
@@ -16,6 +17,10 @@ phrases:
       - "(in|at|to) (another|different|other) (<site>|city|town)"
     unless: [cluster to cluster, "(two|second|another) {names} clusters!", "(<witness>|qnetd|q-device|backup|user|client) ~ (another|different|other) <site>"]
     sets: {cluster.geographically_dispersed: true}
+  # One town says nothing. Two are two sites, unless one may be the place of something else than a node.
+  - {say: ["{town}"], unless: ["{other-town}"], sets: {}, weak: true}
+  - {say: ["{town}"], near: ["{other-town}"], unless: [<elsewhere>], clustered: true, sets: {cluster.geographically_dispersed: true}, also: ["(one [<machine>]|other) {=[is] (in|at) {town}}"]}
+  - {say: ["{town} (and|und) [in] {other-town}"], unless: ["(user|mailboxes!|client|clusters!|distributed)"], clustered: true, sets: {cluster.geographically_dispersed: true}}
   - {say: ["(in|at|inside) [(one|same|customer|own)] data-center {!edition}"], sets: {}}
   - say: ["[<no>] [spare] third (<site>|vote|office|city|town|machine|server|host|vm|box|room)", "separate {=[file] (machine|server|host|vm)}"]
     near: ["(<witness>|qnetd|q-device|quorum device)"]
@@ -31,7 +36,7 @@ phrases:
     unless: ["(san|storage|array|database|vss) snapshot", snapshot replication]
     sets: {nodes.virtual_machine_snapshots: true}
     implies: {nodes.virtual: true}
-  - say: ["(on|onto|of|in|auf|share) [very] (same|demselben) <host> {!(each|per)}", "same <host>", "(on|onto|share) [(just|only)] (one [single]|single|only|sole) <host> {!(each|per)}", single-host]
+  - say: ["(on|onto|of|in|auf|share) [very] (same|demselben) <host> {!(each|per)}", "same <host>", "(on|onto|share) [(just|only)] (one [single]|single|only|sole) <host> {!(each|per)}", "{=have} [(just|only)] (one|single) <host> {!(each|per|in|at)}", single-host]
     near: [<virtual>]
     unless: ["(<witness>|qnetd|q-device|<dc>)"]
     sets: {cluster.nodes_share_host: true}
@@ -67,4 +72,6 @@ phrases:
     clustered: true
     unless: ["(<witness>|user|mailbox|recipient|client) ... domain"]
     differ: {nodes.domain: [one domain, another domain]}
+  - {say: ["<machine> (in|from) each [domain] {!(of|<site>)}"], near: ["(two|three|several|both) [(child|ad)] domains!"], unless: [<site>], differ: {nodes.domain: [one domain, another domain]}}
+  - {say: ["{=(in|of|to|and)} {domain} [domain]"], unless: ["(<witness>|user|mailboxes!|recipient|client|distributed|dns|name)"], sets: {nodes.domain: $1}}
   - {say: ["[(joined|members!)] [(to|of|in)] (one|single|same) [(ad|active directory)] domain {!controller}", domain-joined], unless: ["(other|another|different|second|two|child) [ad] domain", "<no> domain-joined", workgroup], sets: {}}

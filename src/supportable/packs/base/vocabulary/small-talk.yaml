@@ -17,6 +17,8 @@ phrases:
       - "(computer|server) room"
       - "{number} [k] (user|mailbox|employee|seat|person|man|people|quote|option|question|license|warning|(year|month|week) ago)"
       - "ticket {number}"
+      - "{number} <machine> [(per|each|every|at)] (night!|day!|week!|weekend!|time!) {!(zone|sync|synchronization)}"
+      - "(guten (morgen|tag|abend)|kurze frage|(vielen|besten|herzlichen) dank|im voraus|[mit] (viele|beste|liebe|freundliche|freundlichen) (grüße|grüßen))"
       - "(latest|current|newest) (cu|patch|update|service pack|security update)"
       - "(fully patched|desktop experience|fail-over {!cluster}|split-brain|tie-breaker|active (passive|standby) {!node})"
       - "(within|inside|under|over|exceed) [supported] (limit|range)"
@@ -34,7 +36,7 @@ phrases:
       - "inside {={names} <vm>}"
       - "{=(file server|mailbox|clustered!|cluster)} role"
       - "(supported together|together with|for dr|another year|one another)"
-      - "(dell [emc]|lenovo|poweredge|proliant|thinksystem|primergy|pure storage|netapp|nimble|3par|powerstore) [(poweredge|proliant|thinksystem)] [(r|dl|sr|rx) {version}] [gen {version}]"
+      - "(dell [emc]|lenovo|poweredge|proliant|thinksystem|primergy|pure storage|netapp|nimble|3par|powerstore) [(poweredge|proliant|thinksystem)] [(r|dl|sr|rx) {version} [(s|xd|xs)]] [gen {version}]"
     sets: {}
     weak: true
   - {say: ["(instead of|rather than|in place of|as opposed to|statt) [(using|on)] ({workload.release}|{workload.product}|{nodes.os.release}|{nodes.hypervisor}|{nodes.cloud}|{workload.topology}|{workload.edition})"], sets: {}}

@@ -76,7 +76,7 @@ pairs:
     other: {workload.release: uses.upgrade-from, workload.cumulative_update: uses.upgrade-from-cumulative-update}
     also: [<like-an-update>]
   - pair: workload.release
-    near: [<coexisting>]
+    near: ["(<coexisting>|have {={workload.release}})"]
     unless:
       - "(same|one|existing|to|in) {names} {workload.topology}"
       - "same (server|machine|box|vm)"

@@ -36,7 +36,7 @@ topics:
     also: ["(other|separate|migrate|migration|move|cut-over)"]
   windows-and-linux-replicas:
     name: replicas on Windows and on Linux
-    phrases: ["(cross-platform|[mix] (windows (and|to) linux|linux (and|to) windows))"]
+    phrases: ["(cross-platform|[mix] (windows (and|to) linux|linux (and|to) windows))", "[one] {=[replica] on} (windows and (one|other) [replica] on linux|linux and (one|other) [replica] on windows)"]
     unless: ["(dh2i|dxenterprise|client|instead|rather)"]
   maintenance-plans:
     name: maintenance plans

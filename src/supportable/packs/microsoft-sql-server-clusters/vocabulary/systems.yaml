@@ -3,7 +3,7 @@ terms:
   linux: "(linux|docker|kubernetes|k8s|podman|openshift {!virtualization}|pacemaker|corosync|stonith|sbd|xfs|ext3|ext4|btrfs|mssql-conf|mssql-server|serviceguard|cluster type external|aks|eks|gke)"
 
 phrases:
-  - {say: ["(ag|aoag|always-on {!(failover|fci)})"], sets: {workload.topology: availability-group}, cue: cluster, when: {workload.product: [sql-server, none]}}
+  - {say: ["(ag|aoag|always-on [group] {!(failover|fci)})"], sets: {workload.topology: availability-group}, cue: cluster, when: {workload.product: [sql-server, none]}}
   - {say: [fci, availability group], cue: cluster, when: {workload.product: sql-server}}
 
 implied:
