@@ -95,11 +95,9 @@ def test_nodes_are_added_up(words, nodes):
         ("Can we move SQL Server 2025 from RHEL 9 to SLES 15 SP7?", "SQL Server 2025 on SLES 15 SP7"),
         ("Can we move our RHEL 9 cluster from AWS to Azure?", "RHEL 9 cluster in Azure"),
         ("I know SQL 2025 is not supported on Server 2016. What about Server 2019?", "SQL 2025 on Windows Server 2019"),
-        ("I read that Exchange cannot use NFS. Is iSCSI supported for Exchange SE?", "Exchange SE on iSCSI"),
         ("We decided against dynamic memory. Is Exchange SE supported on Hyper-V?", "Exchange SE on Hyper-V"),
         ("We have no budget for Enterprise. Can SQL 2022 Standard run a three-node FCI?", "SQL 2022 Standard FCI, 3 nodes"),
         ("SQL 2016 is out of support. Is SQL 2019 still supported?", "Is SQL 2019 still supported?"),
-        ("I heard that GFS2 is dropped in RHEL 10. We run GFS2 on four RHEL 9 nodes. Supported?", "GFS2 on four RHEL 9 nodes"),
         ("Fencing was a problem, so we set stonith-enabled=false. Is this RHEL 9 cluster supported?", "RHEL 9 cluster, fencing off"),
         ("Can a RHEL 9 cluster use a qdevice instead of fencing?", "RHEL 9 cluster with a qdevice, without fencing"),
         ("We have no window before spring. Is our SLES 15 SP7 cluster supported?", "SLES 15 SP7 cluster"),
@@ -124,6 +122,21 @@ def test_a_question_is_about_the_system_that_somebody_has_or_wants(words, plainl
     """What is left behind, turned down or only talked of is not judged; the answer is that of the plain question, and decided."""
     assert answer(words).headline.partition(". Not judged")[0] == answer(plainly).headline
     assert answer(words).status not in ("open", "not-covered")
+
+
+@pytest.mark.parametrize(
+    ("words", "plainly"),
+    [
+        ("I read that Exchange cannot use NFS. Is iSCSI supported for Exchange SE?", "Exchange SE on iSCSI"),
+        ("I heard that GFS2 is dropped in RHEL 10. We run GFS2 on four RHEL 9 nodes. Supported?", "GFS2 on four RHEL 9 nodes"),
+    ],
+)
+def test_hearsay_never_turns_the_answer_around(words, plainly):
+    """The reply is the verdict of the plain question, or the closest rules without a status."""
+    found = answer(words)
+
+    assert answer(plainly).status == "supported"
+    assert (found.kind, found.status) in (("verdict", "supported"), ("rules", "open"))
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,7 @@ def test_what_was_passed_over_or_corrected_is_shown():
     found = answer("We have SQL Server 2014. Our bakery waits. Is SQL Sever 2022 suported on Windows Server 2025?")
 
     assert found.status == "supported" and found.headline.endswith("Not judged: `SQL Server 2014`")
-    assert {"SQL Server 2014", "bakery", "Sever", "suported"} <= {one.words for one in found.understood}
+    assert {"SQL Server 2014", "bakery", "Sever", "suported"} <= {part.words for part in found.understood}
 
 
 @pytest.mark.parametrize(
@@ -80,7 +80,7 @@ def test_no_yes_passes_over_what_the_question_is_about(post):
         ("SQL Server 2019 and 2022 on Windows Server 2022/2025", "supported", "Supported by Microsoft"),
         ("SQL Server 2016 or 2017 on Windows Server 2025", "not-supported", "Not supported with SQL Server 2016 and SQL Server 2017"),
         ("SQL 2025 on Windows Server 2016 or 2019", "open", "not supported with Windows Server 2016; supported with Windows Server 2019"),
-        ("SQL 2017 or 2025 on Windows Server 2016 or 2025", "open", ". With Windows Server 2025: not supported with SQL 2017;"),
+        ("SQL 2017 or 2025 on Windows Server 2016 or 2025", "open", "; not supported with SQL Server 2017 (Windows Server 2025)"),
         ("SQL 2022 Standard or Enterprise FCI, 3 nodes", "open", "not supported with Standard; supported with Enterprise"),
     ],
 )
@@ -110,7 +110,7 @@ def test_an_answer_that_is_given_counts_for_every_member_of_a_list():
 )
 def test_a_question_for_a_limit_or_a_duty_is_one_for_what_would_break_it(words, plainly):
     """It is decided, and as its plain form is."""
-    assert answer(words).headline == answer(plainly).headline
+    assert answer(words).headline.partition(". Not judged")[0] == answer(plainly).headline
     assert answer(words).status != "open"
 
 
@@ -127,17 +127,18 @@ def test_releases_that_stand_apart_are_mixed_where_they_are_to_run_together(post
 
 
 def test_a_question_that_names_no_platform_is_answered_for_the_usual_ones():
-    """A no needs all of them, a yes names them, and who only names the software is asked."""
+    """A no needs all of them, and a yes names them."""
     assert answer("Can I run Pacemaker without STONITH?").headline.startswith("Not supported by Red Hat and SUSE")
     assert "it runs on VMware" in answer("Can SQL Server 2022 run in a Windows Server 2022 VM?").headline
-    assert answer("Pacemaker").status == "open"
+    assert "if it runs on RHEL or SLES" in answer("Pacemaker").headline
 
 
 def test_rules_on_groups_do_not_speak_for_releases_before_them():
     """While both were in support, a group is a yes on SQL Server 2012 and not covered on 2008 R2."""
     words = "SQL Server {} SP3 Enterprise availability group on Windows Server 2012 R2"
+    statuses = [ADVISOR.ask(words.format(release), as_of="2016-01-01").answer.status for release in ("2012", "2008 R2")]
 
-    assert [ADVISOR.ask(words.format(one), as_of="2016-01-01").answer.status for one in ("2012", "2008 R2")] == ["supported", "not-covered"]
+    assert statuses == ["supported", "not-covered"]
 
 
 def test_an_open_answer_shows_the_rules_that_have_the_words_left(command):

@@ -107,7 +107,7 @@ def test_a_release_that_was_only_tried_is_not_named(words, tried):
     """An answer for any release speaks of the series, and never of one that had not come out on its day."""
     found = answer(words)
 
-    assert tried not in " ".join((found.headline, found.ends or "", *(one.text for one in found.fine if "SQL" not in one.text)))
+    assert tried not in " ".join((found.headline, found.ends or "", *(fine.text for fine in found.fine if "SQL" not in fine.text)))
 
 
 def test_the_yes_of_others_is_not_that_of_the_maker_who_was_asked():
@@ -118,9 +118,9 @@ def test_the_yes_of_others_is_not_that_of_the_maker_who_was_asked():
     assert found.looked_for and "Supported by Microsoft" in found.headline
 
 
-def test_the_condition_of_a_practice_is_valid_json():
+def test_the_condition_of_a_topic_is_valid_json():
     """An assumption that no field holds is allowed by the schema of `check`."""
     found = json.loads(ADVISOR.ask("SQL 2022 FCI on vSphere 8 with RDMs", as_of=DAY, known=DAY).render("json"))
 
-    assert [] in [one["fields"] for one in found["answer"]["assumed"]]
+    assert [] in [assumed["fields"] for assumed in found["answer"]["assumed"]]
     jsonschema.validate(found, json.loads(schema("verdict")))

@@ -1,4 +1,4 @@
-"""Practices, words that nothing understood, and questions that name no release."""
+"""Topics, words that nothing understood, and questions that name no release."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from shipped import shipped_packs
 from supportable import Advisor
 from supportable.ask.reading import deployment_of_words
 from supportable.ask.reply import reply
-from supportable.facts.fields import FIELDS
+from supportable.facts.fields import USES
 from supportable.policy.cache_files import cache_folder
+from supportable.policy.clauses import fields_read
 from supportable.policy.load import compiled_packs
+from supportable.policy.phrases import phrases_for
 from supportable.policy.question import Question
 from supportable.search.index import index_for
 
@@ -31,23 +33,24 @@ def answer(words, known=DAY):
     return ADVISOR.ask(words, as_of=DAY, known=known).answer
 
 
-def test_every_practice_rests_on_a_clause_that_ships():
-    """No yes or no is given without a citation, and a condition names fields that exist."""
-    practices = [one for subject in (*SUBJECTS, *(one.subject for one in SIZED)) for one in subject.practices]
+def test_every_topic_in_a_phrase_is_read_by_a_clause_that_ships():
+    """No yes or no is given without a citation, so a topic that no clause reads would never be answered."""
+    packs = shipped_packs()
+    read = {field for pack in packs for clause in pack.clauses for field in fields_read(clause, pack.matrices)}
+    stated = {field for phrase in phrases_for("phrases") for field, _ in phrase.sets or () if field.startswith(USES)}
 
-    assert {one.clause for one in practices} - {clause.id for pack in shipped_packs() for clause in pack.clauses} == set()
-    assert {field for one in practices for field in one.when} <= {*FIELDS, FAMILY}
+    assert stated and stated - read == set()
 
 
-def test_a_practice_says_nothing_before_its_document_was_published():
-    """Its words are then not understood, and the answer is open."""
+def test_a_topic_says_nothing_before_its_document_was_published():
+    """No document covers it then."""
     words = "upgrade SQL 2019 to SQL 2025 on Windows Server 2022"
 
-    assert (answer(words).status, answer(words, known="2026-10-01").status) == ("supported", "open")
+    assert (answer(words).status, answer(words, known="2026-10-01").status) == ("supported", "not-covered")
 
 
 def test_to_do_without_what_is_ruled_out_is_no_fault():
-    """A denied practice is not taken for the practice."""
+    """A denied topic does not count as used."""
     assert answer("Windows Server 2022 cluster, no dynamic disks").status == "supported"
 
 
@@ -75,14 +78,14 @@ def test_words_stay_not_understood_in_what_is_kept_of_a_question():
     advice = ADVISOR.check(deployment_of_words("RHEL 9 cluster with Frobnicator"), as_of=DAY, known=DAY)
 
     assert advice.answer.status == "open"
-    assert "# No field holds `Frobnicator`" in advice.deployment_file()
+    assert "# `Frobnicator` was not recognised" in advice.deployment_file()
 
 
 @pytest.mark.parametrize(
     ("words", "said"),
     [
         ("Exchange SE on Windows Server 2025, 4-node DAG on VMware", "if you switch Credential Guard off"),
-        ("Exchange SE DAG", "if it runs on Windows Server 2019, 2022 or 2025"),
+        ("Exchange SE DAG", "it runs on Windows Server 2019, 2022 or 2025"),
         ("How many nodes can an S2D cluster on Server 2022 have?", "Up to 16 nodes."),
         ("maximum nodes of a SQL 2022 Standard FCI on Server 2022", "Up to 2 nodes."),
         ("Windows Server 2008 R2 WSFC", "Not supported by Microsoft: Support for Windows Server 2008 R2 ended"),

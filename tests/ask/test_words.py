@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from supportable.ask.reading import deployment_of_words
+from supportable.ask.reading import deployment_of_words, parse
 from supportable.facts.fact import ABSENT
 
 STATED = {
@@ -59,7 +59,7 @@ def test_a_sentence_states_what_a_person_would_read_in_it(text):
     found = stated(text)
 
     assert {name: found.get(name) for name in STATED[text]} == STATED[text]
-    assert [one.words for one in deployment_of_words(text).words if not one.fields] == []
+    assert [part.words for part in deployment_of_words(text).words if not part.fields] == []
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_a_release_before_nodes_is_no_number_of_nodes(text):
     """`RHEL 8 nodes` are nodes with RHEL 8, not eight."""
     nodes = deployment_of_words(text).listing("nodes")
 
-    assert {one.values.get("nodes.os.release") for one in nodes.items} == {"rhel-8", "rhel-9"}
+    assert {node.values.get("nodes.os.release") for node in nodes.items} == {"rhel-8", "rhel-9"}
     assert not nodes.complete
 
 
@@ -85,17 +85,16 @@ def test_a_release_before_nodes_is_no_number_of_nodes(text):
 )
 def test_linux_nodes_differ_where_and_joins_them(text, field, values):
     """Releases, minor releases and service packs joined by `and` are two kinds of nodes."""
-    assert {one.values.get(field) for one in deployment_of_words(text).listing("nodes").items} == values
+    assert {node.values.get(field) for node in deployment_of_words(text).listing("nodes").items} == values
 
 
 def test_two_releases_joined_by_and_are_two_kinds_of_nodes():
-    """`2019 and 2022` are members that differ; `2019 or 2022` is a question, and neither is taken."""
+    """`2019 and 2022` are members that differ; `2019 or 2022` are two systems."""
     both = deployment_of_words("Exchange SE DAG with members on Windows Server 2019 and Windows Server 2022")
-    either = deployment_of_words("Exchange SE DAG on Windows Server 2019 or Windows Server 2022")
+    either = parse("Exchange SE DAG on Windows Server 2019 or Windows Server 2022")
 
-    assert {one.values["nodes.os.release"] for one in both.listing("nodes").items} == {"windows-server-2019", "windows-server-2022"}
-    assert all("nodes.os.release" not in one.values for one in either.listing("nodes").items)
-    assert any(not one.fields and "or" in one.text for one in either.words)
+    assert {node.values["nodes.os.release"] for node in both.listing("nodes").items} == {"windows-server-2019", "windows-server-2022"}
+    assert [system.label for system in either.systems] == ["Windows Server 2019", "Windows Server 2022"]
 
 
 @given(st.text(st.sampled_from("ab 2019\n\t,.?()äß-|<>&\x1b\U0001f600SQLRHE"), max_size=80))
@@ -120,7 +119,7 @@ def test_ask_answers_at_once(words, status, command):
     found = json.loads(command("ask", words, "--format", "json", "--as-of", "2026-12-18", "--known", "2026-12-18").stdout)["answer"]
 
     assert found["status"] == status
-    assert all(place["file"] is None and place["words"] in words for one in found["findings"] for place in one["where"])
+    assert all(place["file"] is None and place["words"] in words for finding in found["findings"] for place in finding["where"])
 
 
 def test_nothing_asked_is_wrong_use(command):

@@ -158,17 +158,12 @@ def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
         return True
     for name in {id(name): name for place in match.taken if (name := text.name_at.get(place))}.values():
         own = set(range(name.first, name.last))
-        is_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0]) and not _may_count(name, text)
+        # A bare small number may count something.
+        is_bare = len(own) == 1 and text.tokens[name.first].text.isdecimal() and len(text.tokens[name.first].text) < 4
+        is_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0]) and not is_bare
         if not own <= set(match.taken) and (is_release or own > set(match.taken)):
             return False
     return True
-
-
-def _may_count(name: Name, text: Text) -> bool:
-    """Return whether a name is a bare small number that does not continue a list of releases."""
-    word, before = text.tokens[name.first].text, text.name_at.get(name.first - 2)
-    is_listed = before and text.tokens[name.first - 1].text in ("and", "or") and before.meanings[0].keys() == name.meanings[0].keys()
-    return name.last - name.first == 1 and word.isdecimal() and len(word) < 4 and not is_listed
 
 
 def _stated(phrase: Phrase, match: Match) -> Statement:

@@ -73,7 +73,7 @@ def tokens_of(text: str) -> list[Token]:
 
 def _tokens(match: re.Match[str]) -> Iterator[Token]:
     word, (start, end) = match[0].lower(), match.span()
-    if word in _NOT or word.endswith("n't"):
+    if word in _NOT or word[1:].endswith("n't"):
         verb = _NOT.get(word, word[:-3])
         yield Token(stem_of(verb), verb, start, end - 3)
         yield Token("not", "not", end - 3, end)

@@ -15,7 +15,7 @@ TITLE_WORDS = range(4, 17)
 
 _NUMBER = re.compile(r"(?<![\d.])0*(\d{6,9})(?!\d)")
 _ADDRESS = re.compile(r"https?://(?:www\.)?([^\s#?<>)\]\"]*[^\s#?<>)\]\"/.,;])")
-_ID = re.compile(r"[\w.]+(?:-[\w.]+)+")
+_ID = re.compile(r"(?<![\w.])[\w.]+(?:-[\w.]+)+")
 
 
 def keys_of(document: Document) -> set[str]:

@@ -14,6 +14,8 @@ from supportable.evidence.names.index import Index
 from supportable.evidence.names.table import list_text, table
 from supportable.facts.vocabulary import per_catalogue
 
+_LONGEST = 40
+"""No known word is longer, and the slips of a word take time with the square of its length."""
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 _LONG, _SWAPPED_ONLY = 5, 4
 
@@ -37,7 +39,7 @@ def mended(
 
 def _nearest(text: str, names: Index) -> str | None:
     """Return the only known word that is one mistake away."""
-    if len(text) < _SWAPPED_ONLY or text in _vocabulary():
+    if not _SWAPPED_ONLY <= len(text) <= _LONGEST or text in _vocabulary():
         return None
     near = {one for one in slips_of(text) if one in _vocabulary() or one in names.heads or one in names.values}
     return near.pop() if len(near) == 1 else None

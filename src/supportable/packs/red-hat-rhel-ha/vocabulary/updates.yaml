@@ -52,6 +52,7 @@ phrases:
     unless: [<rolling>, add]
     reads_as: rolling
   - {say: [leapp], sets: {}}
+  - {say: ["{={nodes.os.release=rhel} and} (7|8|9|10) {=nodes!}"], release_of: rhel}
   - {say: ["{=to} (7|8|9|10) {!(<machine>|link|ring|s|second|minute|ms)}"], near: ["(upgrade|leapp|in-place)"], when: {nodes.os.release: {family: rhel}}, release_of: rhel}
 
 pairs:
