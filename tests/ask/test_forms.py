@@ -21,7 +21,7 @@ def answer(words):
     ("words", "status", "said"),
     [
         # No release, a topic, no distribution, no hypervisor.
-        ("SQL Server 2025 on Windows", "open", "It depends on the operating system"),
+        ("SQL Server 2025 on Windows", "supported", "Windows Server 2019, 2022 or 2025"),
         ("S2D over iSCSI on Windows Server 2022", "not-supported", ""),
         ("upgrade SQL 2019 to 2022", "supported", ""),
         ("Pacemaker cluster with 3 nodes", "supported", "RHEL or SLES"),
@@ -45,7 +45,8 @@ def answer(words):
         ("Was Exchange 2016 CU23 supported in March 2024?", "supported", "As of 31 March 2024"),
         ("Is SQL 2019 still supported next year?", "supported", "As of 31 December 2027"),
         # Nodes that differ.
-        ("SQL 2019 FCI, node1 Win2019, node2 Win2022", "limited", "Windows Server 2019 and Windows Server 2022"),
+        ("SQL 2019 FCI, node1 Win2019, node2 Win2022", "open", "Is the cluster being upgraded"),
+        ("Exchange SE DAG, node1 Win2019, node2 Win2022", "limited", "Windows Server 2019 and Windows Server 2022"),
         ("RHEL cluster, node 1: RHEL 8, node 2: RHEL 9", "not-supported", "RHEL 8 and RHEL 9"),
         (f"{DAG}, one in east.example.com and one in west.example.com", "limited", "east.example.com and west.example.com"),
         ("RHEL 9 cluster in Frankfurt and Dublin", "not-covered", "several sites"),

@@ -12,7 +12,7 @@ from supportable.ask.reading import deployment_of_words
 from supportable.ask.reply import reply
 from supportable.facts.fields import USES
 from supportable.policy.cache_files import cache_folder
-from supportable.policy.clauses import fields_read
+from supportable.policy.clauses import fields_in
 from supportable.policy.load import compiled_packs
 from supportable.policy.phrases import phrases_for
 from supportable.policy.question import Question
@@ -35,8 +35,9 @@ def answer(words, known=DAY):
 
 def test_every_topic_in_a_phrase_is_read_by_a_clause_that_ships():
     """No yes or no is given without a citation, so a topic that no clause reads would never be answered."""
-    packs = shipped_packs()
-    read = {field for pack in packs for clause in pack.clauses for field in fields_read(clause, pack.matrices)}
+    rules = [(rule, pack) for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules)]
+    read = {field for rule, pack in rules for part in (rule.applies, rule.requires) for field in fields_in(part, pack.matrices)}
+    read |= {topic for pack in shipped_packs() for rule in pack.topic_rules for topic in rule.unless_uses}
     stated = {field for phrase in phrases_for("phrases") for field, _ in phrase.sets or () if field.startswith(USES)}
 
     assert stated and stated - read == set()
