@@ -67,6 +67,7 @@ def test_a_form_gets_its_verdict(words, status, said):
         ("Does a RHEL 9 cluster need fencing?", "RHEL 9 cluster without fencing"),
         ("Is fencing required in a RHEL 9 cluster?", "RHEL 9 cluster without fencing"),
         ("Exchange SE DAG members: must they run the same OS?", "Exchange SE DAG members with different operating systems"),
+        (f"May an {DAG} be in Frankfurt and Dublin?", f"{DAG} in two sites"),
         (f"Can an {DAG} have more than 16 members?", f"{DAG} with 17 members"),
         ("Can a RHEL 9 cluster have more than 31 nodes?", "RHEL 9 cluster with 32 nodes"),
         # Changes.

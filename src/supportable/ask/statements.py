@@ -32,6 +32,8 @@ RELEASES = ("workload.release", "nodes.os.release")
 ROUNDS_MAX = 3
 """A phrase may name a product for which further phrases count; so often they are looked for."""
 
+_TOPOLOGY = "workload.topology"
+
 Span = tuple[int, int]
 
 
@@ -110,7 +112,7 @@ def is_clustered(found: Sequence[Statement], cues: dict[str, list[Span]]) -> boo
 
 
 def _is_of_a_cluster(field: str, value: Value | _Absent) -> bool:
-    return (field in COUNTS and value != 1) or (field.startswith(("cluster.", "workload.topology")) and value is not ABSENT)
+    return (field in COUNTS and value != 1) or (field.startswith(("cluster.", _TOPOLOGY)) and value is not ABSENT)
 
 
 def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, Match]], dict[str, list[Span]], Context]:
@@ -121,7 +123,8 @@ def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, 
     for _ in range(ROUNDS_MAX):
         stated = [_stated(phrase, match) for phrase, match in chosen]
         facts = [*(statement.fields for statement in stated), *named, *(statement.implied for statement in stated)]
-        context = implied_by(text, facts, {}, entries=entries, clustered=is_clustered(stated, cues)).context
+        clustered = is_clustered(stated, cues) or any(_TOPOLOGY in name for name in named)
+        context = implied_by(text, facts, {}, entries=entries, clustered=clustered).context
         found = [(phrase, match) for phrase in phrases for match in context.matches(phrase) if _may_take(phrase, match, text)]
         found.sort(key=lambda pair: (-len(pair[1].taken), pair[0].weak, not pair[0].near, pair[0].when == ALWAYS))
         before, taken, chosen, cues = (chosen, cues), set[int](), [], {}

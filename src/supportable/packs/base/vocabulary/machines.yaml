@@ -36,7 +36,7 @@ phrases:
     unless: ["(san|storage|array|database|vss) snapshot", snapshot replication]
     sets: {nodes.virtual_machine_snapshots: true}
     implies: {nodes.virtual: true}
-  - say: ["(on|onto|of|in|auf|share) [very] (same|demselben) <host> {!(each|per)}", "same <host>", "(on|onto|share) [(just|only)] (one [single]|single|only|sole) <host> {!(each|per)}", "{=have} [(just|only)] (one|single) <host> {!(each|per|in|at)}", single-host]
+  - say: ["(on|onto|of|in|auf|share) [very] (same|demselben) <host> {!(each|per)}", "same <host>", "(on|onto|share) [(just|only)] (one [single]|single|only|sole) <host> {!(each|per)}", "{=have} [(just|only|exactly)] (one|single) <host> {!(each|per|in|at)}", single-host]
     near: [<virtual>]
     unless: ["(<witness>|qnetd|q-device|<dc>)"]
     sets: {cluster.nodes_share_host: true}
