@@ -211,7 +211,7 @@ def test_a_question_for_mainstream_support_gets_both_ends():
     """Past the first phase support is limited, and goes on (Microsoft's life cycle data)."""
     found = answer("Is Windows Server 2019 still in mainstream support?")
 
-    assert found.status == "limited" and "9 January 2024" in found.headline and "9 January 2029" in found.headline
+    assert found.status == "limited" and "9 January 2024" in found.headline and found.until == "2029-01-09"
 
 
 PARTS = (

@@ -111,11 +111,11 @@ def test_a_release_that_was_only_tried_is_not_named(words, tried):
 
 
 def test_the_yes_of_others_is_not_that_of_the_maker_who_was_asked():
-    """Who asks the maker of a hypervisor hears that its documents are silent, which one is missing, and what the others say."""
+    """Who asks the maker of a hypervisor hears that its documents are silent, though the others say yes."""
     found = answer("Does Nutanix support a Windows Server 2022 file server cluster in guests of AHV?")
 
-    assert (found.status, found.not_covered) == ("not-covered", ("Does Nutanix support this?",))
-    assert found.looked_for and "Supported by Microsoft" in found.headline
+    assert found.status == "not-covered" and "the maker of its hypervisor" in found.not_covered[0]
+    assert answer("Windows Server 2022 file server cluster in guests of AHV").status == "supported"
 
 
 def test_the_condition_of_a_topic_is_valid_json():

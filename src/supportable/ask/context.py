@@ -24,7 +24,7 @@ class _Named(dict[str, Value | _Absent]):
     def __missing__(self, field: str) -> _Absent:
         return ABSENT
 
-    def get(self, field: str, _default: object = None, /) -> Value | _Absent:  # type: ignore[override]
+    def get(self, field: str, _default: object = None, /) -> Value | _Absent:
         return self[field]
 
 

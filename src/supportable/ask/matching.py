@@ -55,6 +55,7 @@ class Text:
     def __init__(self, tokens: Sequence[Token], understood: Understood) -> None:
         self.tokens = tokens
         self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
+        said: list[tuple[int, int, tuple[Fields, ...], Fields]]
         said = [(part.start, part.end, (part.fields,), part.implied) for part in understood.said]
         said += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
         self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in said if (span := self.span(start, end))]

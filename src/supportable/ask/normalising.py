@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.ask.context import Context, value_of
-from supportable.ask.matching import Match, Text
+from supportable.ask.matching import Fields, Match, Text
 from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.understanding import mentions_in
 from supportable.facts.fields import FIELDS, family_of
@@ -42,7 +42,7 @@ def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
     return words
 
 
-def named_in(text: Text) -> Iterator[dict[str, object]]:
+def named_in(text: Text) -> Iterator[Fields]:
     """Yield what each name says; that of a family stands for its newest release."""
     return ({**name.implied, **name.meanings[-1]} for name in text.names)
 

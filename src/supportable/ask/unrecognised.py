@@ -53,7 +53,7 @@ def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
     tokens = read.text.tokens
     doubtful = [(tokens[first].start, tokens[last - 1].end) for first, last in (*read.doubtful, *system.doubtful)]
     doubtful += [day.span() for day in DAY.finditer(read.words)]
-    counting, passed = [read.words[start:end] for start, end in doubtful], []
+    counting, passed = [read.words[start:end] for start, end in doubtful], list[str]()
     care = _care(read, system)
     for start, end in _runs(read, system, doubtful):
         first, last = next(span for span in care if span[0] <= start <= span[1])
