@@ -12,6 +12,7 @@ from supportable.answer.topics import condition
 from supportable.ask.conflicts import Resolved, Resolver
 from supportable.ask.implied import Candidates, implied_by
 from supportable.ask.matching import Fields
+from supportable.ask.phrase_index import phrases_for
 from supportable.ask.posts import asks, bare, sentence_places
 from supportable.ask.spelling import slips_in, without_slips
 from supportable.ask.statements import Statement, Statements, is_clustered, statements_in
@@ -21,7 +22,7 @@ from supportable.evidence.names.telling import told
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import ABSENT, ASKED, QUESTION, Listed, Observation, Source, Words
 from supportable.facts.fields import FIELDS, family_of
-from supportable.policy.phrases import COUNTS, MOST_NODES, NODES, NODES_ADDED, NODES_IN_THE_END, phrases_for
+from supportable.policy.phrases import COUNTS, MOST_NODES, NODES, NODES_ADDED, NODES_IN_THE_END
 from supportable.policy.question import Question
 from supportable.search.query import TEXT_MAX
 

@@ -10,23 +10,14 @@ from supportable.ask.context import Context, facts_of
 from supportable.ask.implied import Candidates, implied_by
 from supportable.ask.matching import Fields, Match, Name, Text
 from supportable.ask.normalising import blanked, named_in, text_of, with_family_names, with_plain_words
+from supportable.ask.phrase_index import phrases_for
 from supportable.evidence.names.understanding import Understood, mentions_in
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.scopes import ALWAYS
 from supportable.language.tokens import COMMA, STOP
 from supportable.language.words import is_plain
-from supportable.policy.phrases import (
-    CLUSTER,
-    COUNTS,
-    DENIES_NEXT,
-    DENIES_PREVIOUS,
-    OR_EARLIER,
-    OR_LATER,
-    SKIPS_CLAUSE,
-    Phrase,
-    phrases_for,
-)
+from supportable.policy.phrases import CLUSTER, COUNTS, DENIES_NEXT, DENIES_PREVIOUS, OR_EARLIER, OR_LATER, SKIPS_CLAUSE, Phrase
 
 RELEASES = ("workload.release", "nodes.os.release")
 ROUNDS_MAX = 3

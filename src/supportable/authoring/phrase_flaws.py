@@ -6,9 +6,10 @@ from collections.abc import Iterator
 
 from supportable.ask.context import Context
 from supportable.ask.normalising import named_in, text_of
+from supportable.ask.phrase_index import phrases_for
 from supportable.ask.reading import parse, stated_facts
 from supportable.authoring.flaws import ERROR, Flaw
-from supportable.policy.phrases import COUNTS, Phrase, phrases_for
+from supportable.policy.phrases import COUNTS, Phrase
 
 
 def phrase_flaws(folder: str) -> Iterator[Flaw]:

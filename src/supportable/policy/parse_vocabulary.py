@@ -41,9 +41,6 @@ from supportable.policy.parse_ways import parse_platforms, parse_ways
 TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
     "platforms": parse_platforms,
     "synonyms": parse_synonyms,
-    "phrases": parse_phrases,
-    "implied": parse_implied,
-    "pairs": parse_pairs,
     "defaults": parse_defaults,
     "fewest_nodes": parse_fewest_nodes,
     "derived": parse_derived,
@@ -63,7 +60,10 @@ TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
 }
 """By its key in a vocabulary file, the parser of each table. It takes the whole file; `facts.vocabulary.table` gives the entries back."""
 
-KEYS = ("issuer", "fields", "values", "topics", "involved", "terms", "context", *TABLES)
+WORD_TABLES = {"phrases": parse_phrases, "implied": parse_implied, "pairs": parse_pairs}
+"""The tables that only `ask` reads. They take longer to parse than all the others."""
+
+KEYS = ("issuer", "fields", "values", "topics", "involved", "terms", "context", *TABLES, *WORD_TABLES)
 BASE_KEYS = (*KEYS, "listings", "order")
 
 
@@ -73,8 +73,8 @@ class _Written(NamedTuple):
     files: list[Table]
 
 
-def parse_vocabularies(packs: Sequence[Files]) -> list[Vocabulary]:
-    """Return the vocabulary of each pack. The catalogue is left as it was."""
+def parse_vocabularies(packs: Sequence[Files], *, words: bool = True) -> list[Vocabulary]:
+    """Return the vocabulary of each pack, with its `WORD_TABLES` unless `words` is false. The catalogue is left as it was."""
     problems = Problems()
     written = [_written(files, problems) for files in packs]
     owners: dict[tuple[str, str | None], Place] = {}
@@ -95,8 +95,18 @@ def parse_vocabularies(packs: Sequence[Files]) -> list[Vocabulary]:
             _check_references(pack, vocabulary, own, problems)
         platforms = _platforms(written)
         found = [
-            vocabulary._replace(tables=tuple(_tables(pack, platforms, problems))) for vocabulary, pack in zip(found, written, strict=True)
+            vocabulary._replace(tables=(*_tables(pack, platforms, problems), *(_word_tables(pack, problems) if words else ())))
+            for vocabulary, pack in zip(found, written, strict=True)
         ]
+    if problems:
+        raise PackError(problems)
+    return found
+
+
+def parse_word_tables(packs: Sequence[Files]) -> list[tuple[tuple[str, bytes], ...]]:
+    """Return the `WORD_TABLES` of each pack, whose vocabulary is in the catalogue."""
+    problems = Problems()
+    found = [tuple(_word_tables(_written(files, problems), problems)) for files in packs]
     if problems:
         raise PackError(problems)
     return found
@@ -203,5 +213,11 @@ def _tables(pack: _Written, platforms: Mapping[str, Condition], problems: Proble
     if involved := [entry for file in pack.files for entry in parse_involved(file, pack.issuer, problems)]:
         yield "involved", dumps(involved)
     for key, parse in TABLES.items():
+        if entries := [entry for file in pack.files for entry in parse(file, problems)]:
+            yield key, dumps(entries)
+
+
+def _word_tables(pack: _Written, problems: Problems) -> Iterator[tuple[str, bytes]]:
+    for key, parse in WORD_TABLES.items():
         if entries := [entry for file in pack.files for entry in parse(file, problems)]:
             yield key, dumps(entries)

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from _pickle import loads  # the same function as in `pickle`, which is slower to import
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 
 from supportable.errors import Place
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.scopes import ALWAYS
 from supportable.facts.tuples import NamedTuple
-from supportable.facts.vocabulary import table
 from supportable.language.templates import Template
 
 NODES, NODES_ADDED, NODES_IN_THE_END = "nodes", "nodes.added", "nodes.in_the_end"
@@ -76,8 +74,3 @@ class Phrase(NamedTuple):
 
 Indexed = tuple[frozenset[str] | None, bytes]
 """A phrase as it is kept: stems of which a text must have one (`None`: any text), and the phrase, pickled."""
-
-
-def phrases_for(key: str, stems: Collection[str] | None = None) -> list[Phrase]:
-    """Return the entries of a table that may match a text with these stems; without stems, all."""
-    return [loads(data) for keys, data in table(key) if keys is None or stems is None or not keys.isdisjoint(stems)]

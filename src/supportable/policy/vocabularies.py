@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 from _pickle import dumps  # the same function as in `pickle`, whose import is a twentieth of a check
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from functools import cache
 from pathlib import Path
 from zlib import adler32, crc32
 
@@ -16,9 +17,34 @@ from supportable.policy.pack_files import BASE, SHIPPED, VOCABULARY_PARTS, Files
 
 def load_shipped() -> None:
     """Fill the catalogue from the packs that ship. The package does so when it is imported."""
+    _load(_shipped_folders(), vocabulary.SHIPPED)
+
+
+@cache
+def load_shipped_words() -> None:
+    """Add the phrases of the packs that ship, which most runs do not need."""
+    folders = [folder for folder in _shipped_folders() if _state(folder)]
+    path, stamp = _cache_file("words", folders), (code_states(), [shipped.digest for shipped in vocabulary.SHIPPED])
+    with vocabulary.LOCK:
+        kept = path and read_trusted(path)
+        if not (isinstance(kept, tuple) and kept[0] == stamp):
+            from supportable.policy.parse_vocabulary import parse_word_tables
+
+            kept = (stamp, parse_word_tables([read_files(Path(folder), VOCABULARY_PARTS) for folder in folders]))
+            if path:
+                save(path, dumps(kept))
+        pairs = zip(vocabulary.SHIPPED, kept[1], strict=True)
+        vocabulary.SHIPPED[:] = [shipped._replace(tables=tuple((dict(shipped.tables) | dict(words)).items())) for shipped, words in pairs]
+
+
+def _shipped_folders() -> list[str]:
     with os.scandir(SHIPPED) as entries:
-        others = sorted(entry.path for entry in entries if entry.is_dir() and entry.name != BASE.name)
-    _load([str(BASE), *others], vocabulary.SHIPPED)
+        return [str(BASE), *sorted(entry.path for entry in entries if entry.is_dir() and entry.name != BASE.name)]
+
+
+def _cache_file(name: str, folders: Iterable[str]) -> Path | None:
+    folder = cache_folder(os.environ)
+    return folder and folder / f"{name}-{crc32(os.pathsep.join(folders).encode(errors='replace')):08x}.pack"
 
 
 def load_vocabularies(extra: Sequence[Path | str]) -> None:
@@ -33,6 +59,8 @@ def add_stored(*packs: Files) -> None:
     new = [files for files in packs if any(is_vocabulary(name) for name, _ in files) and _digest(files) not in known]
     if not new:
         return
+    # The tables of a pack that ships have to be whole before a stored copy takes them over.
+    load_shipped_words()
     with vocabulary.LOCK:
         pairs = [(stored, vocabulary.latest(stored.pack)) for stored in _parsed(new)]
         vocabulary.add([stored if loaded is None else stored._replace(tables=loaded.tables) for stored, loaded in pairs])
@@ -42,8 +70,7 @@ def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
     found = {folder: state for folder in folders if (state := _state(folder))}
     if not found:
         return
-    cache = cache_folder(os.environ)
-    path = cache and cache / f"vocabulary-{crc32(os.pathsep.join(found).encode(errors='replace')):08x}.pack"
+    path = _cache_file("vocabulary", found)
     shipped = [] if into is vocabulary.SHIPPED else [one.digest for one in vocabulary.SHIPPED]
     # The `pack.yaml` of a user's pack may be edited, and it names the issuer.
     stamp = (code_states(), shipped, list(found.values()), [states(folder) for folder in found if shipped])
@@ -55,7 +82,7 @@ def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
             else:
                 vocabulary.start_with(kept[1], kept[2])
             return
-        parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in found])
+        parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in found], words=bool(shipped))
         vocabulary.add(parsed, into)
         made = () if shipped else vocabulary.catalogue()
     if path:
@@ -71,11 +98,11 @@ def _state(folder: str) -> list[tuple[str, int, int]]:
     return [("", single.st_size, single.st_mtime_ns), *found]
 
 
-def _parsed(packs: Sequence[Files]) -> list[Vocabulary]:
+def _parsed(packs: Sequence[Files], *, words: bool = True) -> list[Vocabulary]:
     # Only a vocabulary that is not in the cache needs YAML and the parser.
     from supportable.policy.parse_vocabulary import parse_vocabularies
 
-    return [parsed._replace(digest=_digest(files)) for parsed, files in zip(parse_vocabularies(packs), packs, strict=True)]
+    return [parsed._replace(digest=_digest(files)) for parsed, files in zip(parse_vocabularies(packs, words=words), packs, strict=True)]
 
 
 def _digest(files: Files) -> str:

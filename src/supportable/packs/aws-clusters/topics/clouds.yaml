@@ -1,26 +1,38 @@
 # Zones, regions and shared storage in AWS.
 parts:
   - of: ebs-multi-attach.limits
+    example: {nodes: [{cloud: aws}]}
+    examples:
+      holds: [{nodes: [{cloud: openstack}, {cloud: aws}]}]
     rules:
       # What the vendor of a Linux cluster says of such a volume is not for AWS to say.
-      - {uses: multi-attach-volumes, applies: {cluster.service: none}, provided: "it is io1 or io2, within one zone"}
-      - {uses: ebs-io1, applies: {cluster.service: none}}
-      - {id: one-zone, uses: one-availability-zone, applies: {uses: multi-attach-volumes}}
+      - {uses: multi-attach-volumes, applies: {cluster.service: none}, provided: "it is io1 or io2, within one zone",
+         examples: {holds: [{cluster: {service: none}}]}}
+      - {uses: ebs-io1, applies: {cluster.service: none},
+         examples: {holds: [{cluster: {service: none}}]}}
+      - {id: one-zone, uses: one-availability-zone, applies: {uses: multi-attach-volumes},
+         examples: {holds: [{uses: {multi-attach-volumes: true}}]}}
       - id: instances
         uses: multi-attach-volumes
         applies: {count: {nodes: {above: 16}}}
         caps: not-possible
         failed: More than 16 instances share an EBS volume.
         fix: Use at most 16.
+        examples:
+          fails: [{nodes: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}]}]
+          not-applicable: [{nodes: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}]}]
       - id: zones
         uses: multi-attach-volumes
         applies: {any: [{uses: availability-zones}, {uses: several-regions}]}
         caps: not-possible
         failed: An EBS volume is shared beyond its availability zone.
         fix: Keep the nodes in one zone, or use FSx.
+        examples:
+          fails: [{uses: {availability-zones: true}}, {uses: {several-regions: true}}]
       - {uses: ebs-without-multi-attach, caps: not-possible, failed: This type of volume has no Multi-Attach., fix: Use io2.}
       - {uses: multi-attach-boot-volume, caps: not-possible, failed: A boot volume cannot have Multi-Attach., fix: Share a data volume.}
   - of: ebs-multi-attach.file-systems
+    example: {nodes: [{cloud: aws}]}
     rules:
       - uses: multi-attach-local-file-system
         caps: not-as-described
@@ -28,18 +40,40 @@ parts:
         fix: Use a cluster file system.
 
   - of: aws-sql-multi-attach.io2
+    example: {cluster: {service: mscs}, nodes: [{cloud: aws}]}
+    examples:
+      holds: [{cluster: {service: mscs}, nodes: [{cloud: openstack}, {cloud: aws}]}]
+      not-applicable:
+        - {cluster: {service: veritas-cluster-server}, nodes: [{cloud: aws}]}
+        - {cluster: {service: mscs}, nodes: [{cloud: openstack}]}
     rules:
       - {uses: multi-attach-volumes, provided: the volumes are io2 and all nodes stand in one zone}
       - {uses: ebs-io1, caps: not-as-described, failed: "Windows clusters need NVMe reservations, which AWS names for io2 volumes only.", fix: Use io2.}
   - of: aws-sql-multi-attach.ontap
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{cloud: aws}]}
+    examples:
+      holds: [{cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{cloud: openstack}, {cloud: aws}]}]
+      not-applicable:
+        - {workload: {product: sql-server}, nodes: [{cloud: openstack}]}
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{cloud: aws}]}
+        - {cluster: {service: mscs}, workload: {product: exchange-server}, nodes: [{cloud: aws}]}
     rules:
       - {uses: fsx-ontap-storage}
 
   - of: aws-sql-zones.zones
+    example: {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: aws}]}
+    examples:
+      holds: [{workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: openstack}, {cloud: aws}]}]
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{cloud: aws}]}
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{cloud: aws}]}
+        - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: openstack}]}
     rules:
       - {uses: availability-zones}
-      - {uses: several-regions, applies: {any: [{workload.topology: availability-group}, {uses: datakeeper}]}, provided: regions replicate asynchronously}
+      - {uses: several-regions, applies: {any: [{workload.topology: availability-group}, {uses: datakeeper}]}, provided: regions replicate asynchronously,
+         examples: {holds: [{uses: {datakeeper: true}}, {workload: {topology: availability-group}}]}}
   - of: aws-sql-zones.datakeeper
+    example: {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: aws}]}
     rules:
       - {uses: datakeeper}
       - uses: several-regions
@@ -48,15 +82,35 @@ parts:
         caps: ruled-out
         failed: An instance on FSx for Windows has nodes in several regions.
         fix: Keep it in one region, or replicate with SIOS DataKeeper.
+        examples:
+          fails:
+            - {workload: {topology: failover-cluster-instance}, uses: {fsx-data-shares: true}}
+            - {workload: {topology: failover-cluster-instance}, cluster: {shared_storage: fsx-for-windows}}
+          not-applicable:
+            - {uses: {fsx-data-shares: true}, workload: {topology: single-copy-cluster}}
+            - {workload: {topology: failover-cluster-instance}, cluster: {shared_storage: rdm-physical}}
 
   - of: fsx-sql-server.witness
+    example: {cluster: {service: mscs}, nodes: [{cloud: aws}]}
     rules:
       - {uses: fsx-witness}
   - of: fsx-sql-server.data
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{cloud: aws}]}
     rules:
       - {uses: fsx-data-shares, provided: the share is continuously available}
 
   - of: aws-sap-setup.zones
+    example: {workload: {product: sap-hana}, cluster: {service: lifekeeper}, nodes: [{cloud: aws}]}
+    examples:
+      holds:
+        - {workload: {product: sap-s4hana}, cluster: {service: lifekeeper}, nodes: [{cloud: aws}]}
+        - {workload: {product: sap-netweaver}, cluster: {service: lifekeeper}, nodes: [{cloud: aws}]}
+        - {workload: {product: sap-hana}, cluster: {service: pacemaker}, nodes: [{cloud: aws}]}
+        - {workload: {product: sap-hana}, cluster: {service: lifekeeper}, nodes: [{cloud: openstack}, {cloud: aws}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{cloud: aws}]}
+        - {workload: {product: sap-hana}, cluster: {service: mscs}, nodes: [{cloud: aws}]}
+        - {workload: {product: sap-hana}, cluster: {service: lifekeeper}, nodes: [{cloud: openstack}]}
     rules:
       - {uses: availability-zones}
       - {uses: aws-overlay-ip}

@@ -1,12 +1,14 @@
 # Windows clusters in virtual machines of vSphere.
 parts:
   - of: kb313472.different-hosts
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "8.0"}]}
     rules:
       - uses: production-on-one-host
         caps: not-listed
         failed: VMware advises against all nodes on one host, and rules it out for production.
         fix: Keep the nodes on different hosts.
   - of: kb313230.different-hosts
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
     rules:
       - uses: production-on-one-host
         caps: not-listed
@@ -14,25 +16,50 @@ parts:
         fix: Keep the nodes on different hosts.
 
   - of: kb313472.physical-nodes
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "8.0"}]}
     rules:
       - {uses: physical-and-virtual-nodes}
   - of: wsfc-vvol.no-physical-nodes
+    example: {cluster: {service: mscs, shared_storage: vvol}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
       - {uses: physical-and-virtual-nodes, caps: not-supported, failed: Physical and virtual nodes share virtual volumes., fix: Use raw device mappings in physical mode.}
   - of: wsfc-vvol.features
+    example: {cluster: {service: mscs, shared_storage: vvol}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
       - {uses: thin-provisioning}
       - {uses: thick-provisioning}
       - {uses: vsphere-ha}
 
   - of: wsfc-shared-storage.options
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
       - {uses: raw-device-mappings, provided: the raw device mappings are in physical mode}
       - {uses: vsphere-shared-disks}
   - of: wsfc-across-hosts.five-nodes
+    example: {cluster: {service: mscs}, nodes: [{}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, hypervisor_version: "6.0.0.1"}, {hypervisor: vmware, hypervisor_version: "6.0.0.1"}, {hypervisor: vmware, hypervisor_version: "6.0.0.1"}, {hypervisor: vmware, hypervisor_version: "6.0.0.1"}, {hypervisor: vmware, hypervisor_version: "6.0.0.1"}]}
+      not-applicable:
+        - {cluster: {service: veritas-cluster-server}, nodes: [{}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}, {hypervisor: vmware, hypervisor_version: "6.0"}]}
+        - {cluster: {service: mscs}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
+        - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: hyper-v}, {hypervisor: hyper-v}, {hypervisor: hyper-v}, {hypervisor: hyper-v}, {hypervisor: hyper-v}]}
+        - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}]}
+        - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}]}
     rules:
       - {uses: vsphere-shared-disks, caps: not-listed, failed: More than five nodes share disks., fix: "Take nodes out until five are left, or do without shared disks."}
   - of: wsfc-across-hosts.protocols
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, hypervisor_version: "7.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0.0.1"}]}
+      not-applicable:
+        - {cluster: {shared_storage: none}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
+        - {cluster: {shared_storage: rdm-physical, service: veritas-cluster-server}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "0.0.1"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: hyper-v, hypervisor_version: "7.0"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "9.0"}]}
     rules:
       - uses: vmdk-datastore-on-ip-or-fcoe
         caps: not-supported
@@ -41,52 +68,143 @@ parts:
       - uses: nvme-over-tcp
         applies: {cluster.shared_storage: vmdk-clustered, some: {nodes: {nodes.hypervisor_version: {at_least: "8"}, nodes.os.release: {at_least: windows-server-2022}}}}
         provided: it is vSphere 8.0 Update 3 or later
+        examples:
+          holds:
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{hypervisor_version: "8", os: {release: windows-server-2022}}]}
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor_version: "8", os: {release: windows-server-2022}}]}
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{hypervisor_version: "8.0.1", os: {release: windows-server-2022}}]}
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{hypervisor_version: "8", os: {release: windows-server-2025}}]}
+          not-applicable:
+            - {nodes: [{hypervisor_version: "8", os: {release: windows-server-2022}}]}
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{hypervisor_version: "8", os: {release: "windows-nt-4.0"}}]}
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{os: {release: windows-server-2022}}]}
+            - {cluster: {shared_storage: vmdk-clustered}, nodes: [{hypervisor_version: "8", os: {release: windows-server-2019}}]}
 
   - of: wsfc-limitations.no-fault-tolerance
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7", hypervisor: vmware}]}
     rules:
       - {uses: fault-tolerance, caps: not-supported, failed: A node is protected by vSphere Fault Tolerance., fix: Switch it off for the nodes of the cluster.}
   - of: wsfc-limitations.no-hot-add
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor_version: "7.0", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7"}, {hypervisor: vmware, hypervisor_version: "9.0"}]}
+      not-applicable:
+        - {cluster: {shared_storage: none}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
+        - {cluster: {shared_storage: rdm-physical, service: veritas-cluster-server}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "9.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "9.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: hyper-v}]}
     rules:
       - {uses: hot-adding-hardware, caps: not-supported, failed: Hardware is added to a running node., fix: Move the roles away and shut the node down first.}
   - of: wsfc-limitations.no-suspend
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
     rules:
       - {uses: suspending-nodes, caps: not-supported, failed: A node is suspended., fix: Shut it down instead.}
   - of: wsfc-limitations.no-npiv-or-overcommitment
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7", hypervisor: vmware}]}
     rules:
       - {uses: npiv, caps: not-supported, failed: NPIV is ruled out under a Windows cluster., fix: Do without NPIV.}
       - {uses: overcommitted-memory, caps: not-supported, failed: Overcommitted memory is ruled out under a Windows cluster., fix: Reserve the memory of the nodes.}
   - of: wsfc-limitations.in-short
+    example: {cluster: {service: mscs}, nodes: [{hypervisor: vmware}]}
+    examples:
+      holds: [{cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware}]}]
+      not-applicable:
+        - {cluster: {service: veritas-cluster-server}, nodes: [{hypervisor: vmware}]}
+        - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}]}
     rules:
       - {uses: reserved-memory}
       - uses: growing-shared-disks-online
         applies: {cluster.shared_storage: vvol, some: {nodes: {nodes.hypervisor_version: {at_least: "8", below: "9"}}}}
         provided: it is vSphere 8.0 Update 2 or later
+        examples:
+          holds:
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "8"}]}
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor_version: "8"}]}
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "8.0.1"}]}
+          not-applicable:
+            - {cluster: {shared_storage: rdm-physical}, nodes: [{hypervisor_version: "8"}]}
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "0.0.1"}]}
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "9"}]}
   - of: wsfc-limitations.one-version-of-esxi
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7", hypervisor: vmware}]}
     rules:
       - {uses: different-esxi-versions, caps: not-supported, failed: The hosts of the nodes run different versions of ESXi., fix: Bring them to one version.}
       - {uses: same-esxi-version}
   - of: wsfc-limitations.growing-a-shared-disk
+    example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor_version: "7.0", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7"}, {hypervisor: vmware, hypervisor_version: "9.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "8.0.2", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: vvol}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: vvol}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor_version: "8.0.2", hypervisor: vmware}]}
+      not-applicable:
+        - {cluster: {shared_storage: none}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
+        - {cluster: {shared_storage: rdm-physical, service: veritas-cluster-server}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "9.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "9.0"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.7"}]}
+        - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: hyper-v}]}
+        - {cluster: {service: mscs, shared_storage: vvol}, nodes: [{hypervisor_version: "8.0.2", hypervisor: vmware}]}
+        - {cluster: {service: mscs, shared_storage: vvol}, nodes: [{hypervisor_version: "8.0.2.0.1", hypervisor: vmware}]}
     rules:
       - uses: growing-shared-disks-online
         applies: {not: {cluster.shared_storage: vvol, some: {nodes: {nodes.hypervisor_version: ["8", "8.0"]}}}}
         caps: not-supported
         failed: A shared disk is grown while the nodes run.
         fix: Shut the nodes down first, or use virtual volumes on vSphere 8.0 Update 2 or later.
+        examples:
+          fails:
+            - {}
+            - {nodes: [{hypervisor_version: "8"}]}
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "8.0.1"}]}
+          not-applicable:
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "0.0.1"}, {hypervisor_version: "8"}]}
+            - {cluster: {shared_storage: vvol}, nodes: [{hypervisor_version: "8.0"}]}
 
   - of: wsfc-vmotion.across-hosts
+    example: {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0"}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012-r2}, hypervisor_version: "6.0"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0.0.1"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-virtual}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "7.0"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-virtual}, nodes: [{hypervisor_version: "9.0"}, {hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0"}]}
+      not-applicable:
+        - {cluster: {shared_storage: rdm-physical, nodes_share_host: true}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0"}]}
+        - {cluster: {nodes_share_host: false, shared_storage: rdm-physical, service: veritas-cluster-server}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: hyper-v}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, os: {release: windows-server-2012}, hypervisor_version: "6.0", live_migration: false}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, live_migration: true, hypervisor_version: "6.0", os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2008-r2}, hypervisor_version: "6.0"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "0.0.1"}]}
+        - {cluster: {service: mscs, nodes_share_host: false}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "9.0"}]}
+        - {cluster: {service: mscs, nodes_share_host: false, shared_storage: rdm-virtual}, nodes: [{hypervisor: vmware, live_migration: true, os: {release: windows-server-2012}, hypervisor_version: "6.0"}]}
     rules:
       - uses: vmotion-network-gbit
         requires: {uses.vmotion-network-gbit: {at_least: 10}}
         caps: not-supported
         failed: Nodes are moved by vMotion over less than 10 Gbit/s.
         fix: Give vMotion a network of 10 Gbit/s.
+        examples:
+          holds: [{uses: {vmotion-network-gbit: 10}}, {uses: {vmotion-network-gbit: 11}}]
+          fails: [{uses: {vmotion-network-gbit: 0}}]
 
   - of: wsfc-clustered-vmdk-limits.no-snapshots
+    example: {cluster: {service: mscs, shared_storage: vmdk-clustered}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
       - {uses: storage-migration, caps: not-supported, failed: Clustered VMDKs are moved while their nodes run., fix: Shut the nodes down to move their disks.}
       - {uses: cloning-nodes, caps: not-supported, failed: Nodes with clustered VMDKs are cloned., fix: Install new nodes anew.}
   - of: wsfc-clustered-vmdk-limits.datastores
+    example: {cluster: {service: mscs, shared_storage: vmdk-clustered}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
-      - {uses: vmfs-version, requires: {uses.vmfs-version: {at_least: 6}}, caps: not-supported, failed: "Clustered VMDKs lie on VMFS {uses.vmfs-version}.", fix: Use VMFS 6.}
+      - {uses: vmfs-version, requires: {uses.vmfs-version: {at_least: 6}}, caps: not-supported, failed: "Clustered VMDKs lie on VMFS {uses.vmfs-version}.", fix: Use VMFS 6.,
+         examples: {holds: [{uses: {vmfs-version: 6}}, {uses: {vmfs-version: 7}}], fails: [{uses: {vmfs-version: 0}}]}}
       - {uses: spanned-datastore, caps: not-supported, failed: Clustered VMDKs lie on a spanned datastore., fix: Use a datastore on one LUN.}
       - {uses: native-4k-datastore, caps: not-supported, failed: Clustered VMDKs lie on 4K sectors., fix: Use a LUN with sectors of 512 bytes.}

@@ -1,12 +1,23 @@
 # Clusters of Linux on vSphere and vSAN.
 parts:
   - of: kb326919.in-short
+    example: {cluster: {service: pacemaker}, nodes: [{hypervisor: vmware, os: {release: rhel-5}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, os: {release: rhel-5}}]}
+        - {cluster: {service: pacemaker}, nodes: [{hypervisor: vmware, os: {release: rhel-6}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{hypervisor: vmware, os: {release: rhel-5}}]}
+        - {cluster: {service: pacemaker}, nodes: [{hypervisor: hyper-v}]}
+        - {cluster: {service: pacemaker}, nodes: [{hypervisor: vmware, os: {release: "windows-nt-4.0"}}]}
     rules:
       - uses: vsphere-shared-disks
         applies: {count: {nodes: {at_least: 6}}}
         caps: not-listed
         failed: More than five nodes share disks of vSphere.
         fix: Use at most five nodes.
+        examples:
+          fails: [{nodes: [{}, {}, {}, {}, {}, {}]}, {nodes: [{}, {}, {}, {}, {}, {}, {}]}]
       - uses: production-on-one-host
         caps: not-listed
         failed: VMware advises against all nodes on one host, and rules it out for production.
@@ -16,9 +27,17 @@ parts:
         failed: The controller of the shared disks is not VMware Paravirtual.
         fix: Attach them to a Paravirtual controller.
   - of: kb326919.protocols
+    example: {cluster: {service: pacemaker, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, os: {release: rhel-5}}]}
     rules:
       - {uses: san}
   - of: kb326781.multi-writer
+    example: {cluster: {service: pacemaker, shared_storage: vsan}, nodes: [{hypervisor: vmware}]}
+    examples:
+      holds: [{cluster: {service: pacemaker, shared_storage: vsan}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware}]}]
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{hypervisor: vmware}]}
+        - {cluster: {service: pacemaker, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware}]}
+        - {cluster: {service: pacemaker, shared_storage: vsan}, nodes: [{hypervisor: hyper-v}]}
     rules:
       - uses: multi-writer-disk-operations
         caps: not-supported

@@ -1,5 +1,10 @@
 parts:
   - of: edb-patroni.topology
+    example: {cluster: {service: patroni}, workload: {product: postgresql}}
+    examples:
+      not-applicable:
+        - {workload: {product: postgresql}, cluster: {service: mscs}}
+        - {cluster: {service: patroni}, workload: {product: exchange-server}}
     rules:
       - {uses: edb-support, provided: "it is the latest Patroni, with one primary and two replicas"}
       - {id: latest, uses: [edb-support, outdated-patroni], caps: not-supported, failed: EDB supports the latest release of Patroni only., fix: Upgrade Patroni.}
@@ -10,12 +15,18 @@ parts:
         caps: not-supported
         failed: Patroni does not run as one primary with two replicas.
         fix: Build it so, or ask the Patroni community for help.
+        examples:
+          holds: [{nodes: [{}, {}, {}]}]
+          fails: [{nodes: [{}]}, {nodes: [{}, {}, {}, {}]}]
       - id: two-replicas
         uses: [edb-support, patroni-replicas]
         requires: {uses.patroni-replicas: 2}
         caps: not-supported
         failed: The primary does not have exactly two replicas.
         fix: Give it two, or ask the Patroni community for help.
+        examples:
+          holds: [{uses: {patroni-replicas: 2}}]
+          fails: [{uses: {patroni-replicas: 0}}]
       - id: direct
         uses: [edb-support, cascading-replication]
         caps: not-supported
@@ -27,9 +38,11 @@ parts:
         failed: EDB supports Patroni with physical streaming replication only.
         fix: Replicate physically, or ask the Patroni community for help.
   - of: edb-patroni.databases
+    example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
       - {uses: epas}
   - of: edb-patroni.etcd
+    example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
       - {uses: etcd-on-database-hosts, provided: you accept that separate hosts are recommended for production}
       - {uses: haproxy-for-patroni}

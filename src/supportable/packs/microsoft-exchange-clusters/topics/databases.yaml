@@ -1,6 +1,7 @@
 # Mailbox databases, their copies, and the editions that limit them.
 parts:
   - of: exchange-database-copies.places
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: same-copy-paths}
       - {uses: copies-on-separate-members}
@@ -19,17 +20,23 @@ parts:
         fix: Add that server to the DAG.
 
   - of: exchange-database-copies.lag-and-backup
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: lagged-copy, unless_uses: [replay-lag-days], provided: the replay lag is at most 14 days}
-      - {id: lagged-copy-with-known-lag, uses: [lagged-copy, replay-lag-days], applies: {uses.replay-lag-days: {at_most: 14}}}
+      - {id: lagged-copy-with-known-lag, uses: [lagged-copy, replay-lag-days], applies: {uses.replay-lag-days: {at_most: 14}},
+         examples: {holds: [{uses: {replay-lag-days: 0}}, {uses: {replay-lag-days: 14}}], not-applicable: [{uses: {replay-lag-days: 15}}]}}
       - uses: replay-lag-days
         requires: {uses.replay-lag-days: {at_most: 14}}
         caps: not-supported
         failed: A copy can lag 14 days at most.
         fix: Keep backups for what is older.
+        examples:
+          holds: [{uses: {replay-lag-days: 0}}, {uses: {replay-lag-days: 14}}]
+          fails: [{uses: {replay-lag-days: 15}}]
       - {uses: passive-copy-backup, provided: the backup is Exchange-aware and uses VSS}
 
   - of: exchange-editions.changes
+    example: {workload: {product: exchange-server, release: "2016"}, cluster: {service: none}}
     rules:
       - id: by-product-key
         uses: upgrade-from-edition
@@ -37,9 +44,24 @@ parts:
           any:
             - {uses.upgrade-from-edition: standard, workload.edition: enterprise}
             - {uses.upgrade-from-edition: [standard-evaluation, enterprise-evaluation], workload.edition: [standard, enterprise]}
+        examples:
+          holds:
+            - {uses: {upgrade-from-edition: standard}, workload: {edition: enterprise}}
+            - {uses: {upgrade-from-edition: standard-evaluation}, workload: {edition: standard}}
+            - {uses: {upgrade-from-edition: enterprise-evaluation}, workload: {edition: standard}}
+            - {uses: {upgrade-from-edition: standard-evaluation}, workload: {edition: enterprise}}
+          not-applicable:
+            - {workload: {edition: enterprise}, uses: {upgrade-from-edition: enterprise}}
+            - {uses: {upgrade-from-edition: standard}, workload: {edition: standard}}
+            - {uses: {upgrade-from-edition: standard-evaluation}, workload: {edition: standard-evaluation}}
       - id: downgrade
         uses: upgrade-from-edition
         applies: {uses.upgrade-from-edition: enterprise, workload.edition: standard}
         caps: not-supported
         failed: A product key cannot turn Enterprise into Standard Edition.
         fix: Install a new server with Standard Edition, and move the mailboxes.
+        examples:
+          fails: [{uses: {upgrade-from-edition: enterprise}, workload: {edition: standard}}]
+          not-applicable:
+            - {workload: {edition: standard}, uses: {upgrade-from-edition: standard}}
+            - {uses: {upgrade-from-edition: enterprise}, workload: {edition: enterprise}}

@@ -1,17 +1,26 @@
 # The members, networks and names of a database availability group.
 parts:
   - of: exchange-dag.kinds-of-members
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: physical-and-virtual-nodes, provided: the virtual members meet the rules for virtual machines}
-      - {uses: ip-less-dag, applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}}}
+      - {uses: ip-less-dag, applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}},
+         examples: {holds: [{nodes: [{os: {release: windows-server-2012-r2}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012-r2}}]}, {nodes: [{os: {release: windows-server-2016}}]}], not-applicable: [{nodes: [{os: {release: windows-server-2012}}]}]}}
       - id: ip-less-on-older-windows
         uses: ip-less-dag
         applies: {some: {nodes: {nodes.os.release: {at_most: windows-server-2012}}}}
         caps: not-supported
         failed: A DAG without an IP address needs Windows Server 2012 R2 or later.
         fix: Give the DAG an address.
+        examples:
+          fails:
+            - {nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012-r2}}]}
+            - {nodes: [{os: {release: windows-server-2012}}]}
+          not-applicable: [{nodes: [{os: {release: windows-server-2012-r2}}]}]
 
   - of: exchange-dag.no-cluster-manager
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - uses: [dag-in-cluster-manager, ip-less-dag]
         caps: not-supported
@@ -19,6 +28,7 @@ parts:
         fix: Use the Exchange Management Shell and PowerShell.
 
   - of: exchange-dag.mailbox-servers
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - uses: edge-in-dag
         caps: not-supported
@@ -26,6 +36,7 @@ parts:
         fix: Run several Edge Transport servers side by side.
 
   - of: exchange-dag.third-party-mode
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - uses: leaving-third-party-replication
         caps: not-supported
@@ -33,6 +44,7 @@ parts:
         fix: Create a new DAG.
 
   - of: exchange-manage-dags.one-dag-per-server
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - uses: several-dags-per-server
         caps: not-supported
@@ -40,6 +52,16 @@ parts:
         fix: Give each DAG servers of its own.
 
   - of: exchange-manage-dags.same-updates
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2016"}, cluster: {service: mscs}}
+    examples:
+      holds:
+        - {workload: {product: exchange-server, topology: database-availability-group, release: "2019"}, cluster: {service: mscs}}
+        - {workload: {product: exchange-server, topology: database-availability-group, release: subscription-edition}, cluster: {service: mscs}}
+      not-applicable:
+        - {workload: {release: "2016", topology: single-copy-cluster}}
+        - {workload: {topology: database-availability-group, product: sql-server, release: subscription-edition}, cluster: {service: mscs}}
+        - {workload: {product: exchange-server, topology: database-availability-group, release: "2016"}, cluster: {service: veritas-cluster-server}}
+        - {workload: {product: exchange-server, topology: database-availability-group, release: "5.5"}, cluster: {service: mscs}}
     rules:
       - {uses: same-dag-updates}
       - {uses: [rolling-dag-update, different-patch-levels], provided: it lasts only while one member after the other is updated}
@@ -50,6 +72,7 @@ parts:
         fix: Bring every member to the same cumulative and security update.
 
   - of: exchange-manage-dags.pre-staged-name-object
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - {uses: pre-staged-dag-object}
       - uses: dag-object-not-pre-staged
@@ -57,17 +80,26 @@ parts:
         caps: requirement-not-met
         failed: On Windows Server 2012 the cluster name object of a DAG has to be pre-staged.
         fix: Create and disable its computer account before the first member is added.
+        examples:
+          fails:
+            - {nodes: [{os: {release: windows-server-2012}}]}
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012}}]}
 
   - of: exchange-manage-dags.name
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - uses: dag-name-length
         requires: {uses.dag-name-length: {at_most: 15}}
         caps: not-supported
         failed: The name of a DAG has at most 15 characters.
         fix: Choose a shorter one.
+        examples:
+          holds: [{uses: {dag-name-length: 0}}, {uses: {dag-name-length: 15}}]
+          fails: [{uses: {dag-name-length: 16}}]
       - {uses: duplicate-dag-name, caps: not-supported, failed: Two DAGs of a forest have one name., fix: Choose another.}
 
   - of: exchange-plan-ha.same-windows
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - uses: different-windows-in-dag
         caps: requirement-not-met
@@ -75,18 +107,28 @@ parts:
         fix: Make a DAG for each release of Windows.
 
   - of: exchange-plan-ha.editions-may-differ
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
+    examples:
+      not-applicable:
+        - {workload: {release: "2013", topology: single-copy-cluster}}
+        - {workload: {release: "2013", topology: database-availability-group, product: sql-server}, cluster: {service: mscs}}
+        - {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: veritas-cluster-server}}
+        - {workload: {product: exchange-server, release: "2016", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: different-editions}
 
   - of: exchange-plan-ha.no-special-hardware
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: different-hardware}
 
   - of: exchange-plan-ha.users-in-both-sites
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: active-users-in-both-sites, provided: each database is active on one member at a time}
 
   - of: exchange-plan-ha.no-shared-storage
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: dag-without-shared-storage}
       - uses: dag-cluster-disks
@@ -94,8 +136,12 @@ parts:
         caps: not-supported
         failed: A DAG uses no disks of the cluster, except with the third-party replication API.
         fix: Give each member disks of its own.
+        examples:
+          holds: [{replication: {mechanism: third-party-api}}]
+          fails: [{replication: {mechanism: continuous-replication}}]
 
   - of: exchange-plan-ha.networks
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: single-nic}
       - {uses: nic-teaming}
@@ -106,6 +152,7 @@ parts:
         fix: Give all of them the same networks.
 
   - of: exchange-plan-ha.own-subnets
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: several-subnets}
       - uses: shared-dag-subnet
@@ -118,14 +165,17 @@ parts:
         fix: Use the other networks for replication.
 
   - of: exchange-plan-ha.addresses
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: dag-static-address}
 
   - of: exchange-plan-ha.dhcp
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: dag-dhcp-address}
 
   - of: exchange-plan-ha.no-self-assigned-addresses
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - uses: dag-apipa-address
         caps: not-supported
@@ -133,6 +183,14 @@ parts:
         fix: Give its adapters addresses of their own subnet.
 
   - of: exchange-load-balancing.no-nlb
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}}
+    examples:
+      holds: [{workload: {product: exchange-server, release: "2016", topology: database-availability-group}}]
+      not-applicable:
+        - {workload: {release: "2013", topology: database-availability-group, product: sql-server}}
+        - {workload: {product: exchange-server, topology: database-availability-group, release: "5.5"}}
+        - {workload: {product: exchange-server, release: "2010", topology: database-availability-group}}
+        - {workload: {product: exchange-server, release: "2013", topology: single-copy-cluster}}
     rules:
       - {uses: dag-load-balancer}
       - uses: nlb-on-dag-members
@@ -141,5 +199,6 @@ parts:
         fix: Use a load balancer outside the members.
 
   - of: exchange-load-balancing.round-robin
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}}
     rules:
       - {uses: dns-round-robin}

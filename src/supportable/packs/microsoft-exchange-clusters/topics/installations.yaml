@@ -1,6 +1,16 @@
 # Exchange on a domain controller, and the clusters of Exchange 2007.
 parts:
   - of: exchange-setup.no-split-permissions
+    example: {workload: {product: exchange-server, release: "2016"}, nodes: [{domain_role: domain-controller}]}
+    examples:
+      holds:
+        - {workload: {product: exchange-server, release: "2019"}, nodes: [{domain_role: domain-controller}]}
+        - {workload: {product: exchange-server, release: "2016"}, nodes: [{domain_role: member-server}, {domain_role: domain-controller}]}
+      not-applicable:
+        - {workload: {release: "5.5"}, nodes: [{domain_role: domain-controller}]}
+        - {workload: {product: sql-server, release: subscription-edition}, nodes: [{domain_role: domain-controller}]}
+        - {workload: {product: exchange-server, release: "2013"}, nodes: [{domain_role: domain-controller}]}
+        - {workload: {product: exchange-server, release: "2016"}, nodes: [{domain_role: member-server}]}
     rules:
       - uses: split-permissions
         caps: not-supported
@@ -8,6 +18,12 @@ parts:
         fix: Install it on a member server.
 
   - of: no-windows-upgrade-under-exchange-2007.install-anew
+    example: {workload: {product: exchange-server, release: "2007"}, cluster: {service: mscs}}
+    examples:
+      not-applicable:
+        - {workload: {release: "2007", product: sql-server}, cluster: {service: mscs}}
+        - {workload: {product: exchange-server, release: "5.5"}, cluster: {service: mscs}}
+        - {workload: {product: exchange-server, release: "2007"}, cluster: {service: none}}
     rules:
       - uses: exchange-os-upgrade
         caps: not-supported

@@ -1,6 +1,7 @@
 # The witness of a database availability group.
 parts:
   - of: exchange-manage-dags.trusted-subsystem-on-witness
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - {uses: trusted-subsystem-on-witness}
       - {uses: non-exchange-witness, provided: Exchange Trusted Subsystem is a local administrator there}
@@ -10,14 +11,17 @@ parts:
         fix: Add it to the local Administrators there, or use an Exchange server outside the DAG.
 
   - of: exchange-manage-dags.witness-in-same-forest
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - {uses: dag-witness-in-other-domain, provided: that domain is in the forest of the DAG}
 
   - of: exchange-manage-dags.witness-is-no-member
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - {uses: witness-in-other-dag}
 
   - of: exchange-manage-dags.one-witness-for-several
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - {uses: witness-for-several-dags, provided: each DAG has a directory of its own there}
       - uses: shared-witness-directory
@@ -26,17 +30,21 @@ parts:
         fix: Give each DAG a directory of its own.
 
   - of: exchange-manage-dags.alternate-witness
+    example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
       - {uses: alternate-witness}
 
   - of: exchange-plan-ha.windows-of-the-witness
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: dag-witness-on-other-windows}
 
   - of: exchange-azure-witness.virtual-machine
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}}
     rules:
       - {uses: dag-witness-in-azure-vm}
 
   - of: exchange-azure-witness.domain-controller
+    example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}}
     rules:
       - {uses: dag-witness-on-domain-controller, provided: you accept that Microsoft advises against a witness on a domain controller}

@@ -1,6 +1,7 @@
 # The Exchange server itself: its operating system, roles, memory and the software beside it.
 parts:
   - of: exchange-matrix.no-windows-upgrade-in-place
+    example: {workload: {product: exchange-server, release: "2016", cumulative_update: 23}}
     rules:
       - uses: exchange-os-upgrade
         caps: not-supported
@@ -13,6 +14,7 @@ parts:
         fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
 
   - of: exchange-matrix.no-client-windows
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - {uses: exchange-on-linux, caps: not-supported, failed: Exchange runs on Windows Server only., fix: Install it on Windows Server.}
       - uses: exchange-on-client-windows
@@ -21,6 +23,7 @@ parts:
         fix: Install it on Windows Server.
 
   - of: exchange-requirements.no-nano-server
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - uses: exchange-on-nano-server
         caps: not-supported
@@ -28,18 +31,29 @@ parts:
         fix: Use a full installation of Windows Server.
 
   - of: exchange-matrix.windows
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - uses: exchange-on-nano-server
         applies: {workload.release: subscription-edition}
         caps: requirement-not-met
         failed: Nano Server is not among the installation options for Exchange.
         fix: Use Server Core or the Desktop Experience.
+        examples:
+          fails: [{workload: {release: subscription-edition}}]
 
   - of: exchange-requirements.x64
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - {uses: non-x64-processor, caps: not-supported, failed: Exchange runs on x64 processors only., fix: Use a 64-bit machine of Intel or AMD.}
 
   - of: exchange-discontinued.unified-messaging
+    example: {workload: {product: exchange-server, release: "2019"}}
+    examples:
+      holds: [{workload: {product: exchange-server, release: subscription-edition}}]
+      not-applicable:
+        - {workload: {product: sql-server, release: subscription-edition}}
+        - {workload: {product: exchange-server, release: "5.5"}}
+        - {workload: {product: exchange-server, release: "2016"}}
     rules:
       - uses: exchange-unified-messaging
         caps: not-supported
@@ -47,6 +61,12 @@ parts:
         fix: Use Cloud Voicemail.
 
   - of: exchange-install-mailbox-role.edge-apart
+    example: {workload: {product: exchange-server, release: "2016"}}
+    examples:
+      holds: [{workload: {product: exchange-server, release: "2019"}}]
+      not-applicable:
+        - {workload: {product: sql-server, release: subscription-edition}}
+        - {workload: {product: exchange-server, release: "2013"}}
     rules:
       - uses: edge-on-mailbox-server
         caps: not-supported
@@ -54,6 +74,7 @@ parts:
         fix: Give it a server of its own.
 
   - of: exchange-install-mailbox-role.no-renaming
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - uses: renaming-nodes
         caps: not-supported
@@ -61,6 +82,7 @@ parts:
         fix: Install a new server with that name, and move the mailboxes.
 
   - of: exchange-requirements.powershell
+    example: {workload: {product: exchange-server, release: "2019"}}
     rules:
       - uses: separate-powershell
         caps: requirement-not-met
@@ -68,6 +90,7 @@ parts:
         fix: Install no other on the server.
 
   - of: exchange-requirements.no-office
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - uses: office-on-exchange-server
         caps: not-supported
@@ -75,13 +98,16 @@ parts:
         fix: Install it on another machine.
 
   - of: exchange-antivirus.exclusions
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - {uses: antivirus, provided: the folders and processes of Exchange are excluded from scanning}
 
   - of: exchange-backups.kinds
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - {uses: exchange-aware-backup}
-      - {uses: circular-logging, applies: {workload.topology: database-availability-group}}
+      - {uses: circular-logging, applies: {workload.topology: database-availability-group},
+         examples: {holds: [{workload: {topology: database-availability-group}}]}}
       - uses: backup-without-vss
         caps: not-supported
         failed: Exchange supports only Exchange-aware backups that use VSS.
@@ -89,12 +115,17 @@ parts:
 
   # The clause sets no limit for one machine, so a very large one is left without a verdict.
   - of: exchange-virtualization.processor-ratio
+    example: {workload: {product: exchange-server, release: "2013"}, nodes: [{virtual: true}]}
     rules:
       - uses: exchange-vcpus
         applies: {uses.exchange-vcpus: {at_most: 24}}
         provided: the host has at most two virtual processors a core
+        examples:
+          holds: [{uses: {exchange-vcpus: 0}}, {uses: {exchange-vcpus: 24}}]
+          not-applicable: [{uses: {exchange-vcpus: 25}}]
 
   - of: exchange-requirements.memory
+    example: {workload: {product: exchange-server, release: "2016"}}
     rules:
       - id: at-least-8-gb
         uses: memory-gb
@@ -104,6 +135,10 @@ parts:
         caps: requirement-not-met
         failed: A Mailbox server has less than 8 GB of memory.
         fix: Add memory.
+        examples:
+          holds: [{uses: {memory-gb: 8}}, {uses: {memory-gb: 128}}]
+          fails: [{uses: {memory-gb: 0}}]
+          not-applicable: [{uses: {memory-gb: 0}, workload: {release: "2019"}}, {uses: {memory-gb: 129}}]
       - id: at-most-256-gb
         uses: memory-gb
         applies: {workload.release: {at_least: "2019"}}
@@ -111,16 +146,35 @@ parts:
         caps: requirement-not-met
         failed: Exchange supports up to 256 GB of memory.
         fix: Use more servers with less memory each.
+        examples:
+          holds:
+            - {uses: {memory-gb: 0}, workload: {release: "2019"}}
+            - {workload: {release: subscription-edition}, uses: {memory-gb: 0}}
+            - {uses: {memory-gb: 256}, workload: {release: "2019"}}
+          fails: [{uses: {memory-gb: 257}, workload: {release: "2019"}}]
+          not-applicable: [{uses: {memory-gb: 0}}]
       - id: less-than-recommended
         uses: memory-gb
         unless_uses: [edge-transport]
         applies: {workload.release: {at_least: "2019"}, uses.memory-gb: {below: 128}}
         provided: you accept less memory than the recommended 128 GB
+        examples:
+          holds:
+            - {workload: {release: "2019"}, uses: {memory-gb: 0}}
+            - {workload: {release: subscription-edition}, uses: {memory-gb: 0}}
+          not-applicable: [{uses: {memory-gb: 0}}, {workload: {release: "2019"}, uses: {memory-gb: 128}}]
       - id: edge-transport
         uses: [memory-gb, edge-transport]
         applies: {workload.release: {at_least: "2019"}, uses.memory-gb: {at_least: 64}}
+        examples:
+          holds:
+            - {workload: {release: "2019"}, uses: {memory-gb: 64}}
+            - {workload: {release: subscription-edition}, uses: {memory-gb: 64}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 65}}
+          not-applicable: [{uses: {memory-gb: 64}}, {workload: {release: "2019"}, uses: {memory-gb: 0}}]
 
   - of: exchange-requirements.paging-file
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - uses: no-fixed-page-file
         caps: requirement-not-met
@@ -132,6 +186,12 @@ parts:
         caps: requirement-not-met
         failed: The page file is not 25 % of the memory.
         fix: Set its minimum and maximum to 25 % of the memory.
+        examples:
+          holds: [{uses: {page-file-percent: 25}, workload: {release: "2019"}}]
+          fails:
+            - {uses: {page-file-percent: 0}, workload: {release: "2019"}}
+            - {workload: {release: subscription-edition}, uses: {page-file-percent: 0}}
+          not-applicable: [{uses: {page-file-percent: 0}}, {workload: {release: "2016"}, uses: {page-file-percent: 0}}]
       # Conditions cannot divide, so the usual sizes are listed.
       - id: quarter-of-memory
         uses: [page-file-gb, memory-gb]
@@ -148,4 +208,34 @@ parts:
         caps: requirement-not-met
         failed: The page file is not 25 % of the memory.
         fix: Set its minimum and maximum to 25 % of the memory.
-      - {uses: page-file-32778-mb, applies: {workload.release: {at_most: "2016"}}, provided: the server has 32 GB of memory or more}
+        examples:
+          holds:
+            - {uses: {memory-gb: 32, page-file-gb: 8}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 48, page-file-gb: 12}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 64, page-file-gb: 16}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 96, page-file-gb: 24}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 128, page-file-gb: 32}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 192, page-file-gb: 48}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 256, page-file-gb: 64}, workload: {release: "2019"}}
+          fails:
+            - {uses: {memory-gb: 32, page-file-gb: 0}, workload: {release: "2019"}}
+            - {workload: {release: subscription-edition}, uses: {memory-gb: 32, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 48, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 64, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 96, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 128, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 192, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 256, page-file-gb: 0}}
+            - {uses: {page-file-gb: 8, memory-gb: 48}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 32, page-file-gb: 12}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 32, page-file-gb: 16}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 32, page-file-gb: 24}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 32, page-file-gb: 32}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 32, page-file-gb: 48}, workload: {release: "2019"}}
+            - {uses: {memory-gb: 32, page-file-gb: 64}, workload: {release: "2019"}}
+          not-applicable:
+            - {uses: {memory-gb: 32, page-file-gb: 0}}
+            - {workload: {release: "2016"}, uses: {memory-gb: 32, page-file-gb: 0}}
+            - {workload: {release: "2019"}, uses: {memory-gb: 0, page-file-gb: 0}}
+      - {uses: page-file-32778-mb, applies: {workload.release: {at_most: "2016"}}, provided: the server has 32 GB of memory or more,
+         examples: {holds: [{}, {workload: {release: "2016"}}], not-applicable: [{workload: {release: "2019"}}]}}

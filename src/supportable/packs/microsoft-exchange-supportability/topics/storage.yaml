@@ -1,6 +1,9 @@
 # The disks, volumes and files of Exchange.
 parts:
   - of: exchange-2007-storage.no-network-attached-storage
+    example: {workload: {product: exchange-server, release: "2007"}}
+    examples:
+      not-applicable: [{workload: {release: "2007", product: sql-server}}, {workload: {product: exchange-server, release: "5.5"}}]
     rules:
       - uses: nas-storage
         caps: not-supported
@@ -8,6 +11,7 @@ parts:
         fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
 
   - of: exchange-2010-storage.architectures
+    example: {workload: {product: exchange-server, release: "2010"}}
     rules:
       - {uses: local-disks}
       - {uses: san}
@@ -15,6 +19,7 @@ parts:
       - {uses: fibre-channel}
 
   - of: exchange-storage.volumes
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - {uses: local-disks}
       - {uses: san}
@@ -29,6 +34,7 @@ parts:
         fix: Format the volume with one of them.
 
   - of: exchange-storage.integrity-features
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - {uses: refs-without-integrity-streams}
       - uses: refs-integrity-streams
@@ -37,11 +43,13 @@ parts:
         fix: Switch them off for these files, or for their volume.
 
   - of: exchange-storage.disks
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - {uses: exchange-disk-layout}
       - {uses: exchange-mount-points}
 
   - of: exchange-storage.drives
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - {uses: exchange-raid}
       - {uses: exchange-drive-types}
@@ -50,18 +58,25 @@ parts:
       - {uses: exchange-sector-size, provided: all copies of a database lie on one type of disk}
 
   - of: exchange-storage.files
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
-      - {uses: shared-database-volume, applies: {workload.topology: database-availability-group}}
+      - {uses: shared-database-volume, applies: {workload.topology: database-availability-group},
+         examples: {holds: [{workload: {topology: database-availability-group}}]}}
       - uses: database-size-gb
         requires: {uses.database-size-gb: {at_most: 16384}}
         caps: requirement-not-met
         failed: A database is larger than about 16 TB.
         fix: Spread its mailboxes over several.
+        examples:
+          holds: [{uses: {database-size-gb: 0}}, {uses: {database-size-gb: 16384}}]
+          fails: [{uses: {database-size-gb: 16385}}]
 
   - of: exchange-storage.deduplication-by-the-array
+    example: {workload: {product: exchange-server, release: "2013"}}
     rules:
       - {uses: array-deduplication}
 
   - of: exchange-virtualization.iscsi-in-the-guest
+    example: {workload: {product: exchange-server, release: "2013"}, nodes: [{virtual: true}]}
     rules:
       - {uses: exchange-in-guest-iscsi}

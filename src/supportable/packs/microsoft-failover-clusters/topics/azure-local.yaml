@@ -1,6 +1,7 @@
 # Azure Local: its releases, machines, networks and storage.
 parts:
   - of: azure-local-releases.end-of-23h2
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: azure-local-23h2
         caps: not-supported
@@ -11,32 +12,53 @@ parts:
         caps: not-supported
         failed: Release {uses.azure-local-release} of Azure Local is more than six months old.
         fix: Update to a current release.
+        examples:
+          fails:
+            - {uses: {azure-local-release: 2301}}
+            - {uses: {azure-local-release: 2302}}
+            - {uses: {azure-local-release: 2509}}
+          not-applicable: [{uses: {azure-local-release: 0}}, {uses: {azure-local-release: 2510}}]
 
   - of: azure-local-releases.up-to-2605
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: azure-local-release
         applies: {uses.azure-local-release: {at_least: 2510, at_most: 2602}}
         caps: not-supported
         failed: Release {uses.azure-local-release} of Azure Local is more than six months old.
         fix: Update to a current release.
+        examples:
+          fails:
+            - {uses: {azure-local-release: 2510}}
+            - {uses: {azure-local-release: 2511}}
+            - {uses: {azure-local-release: 2602}}
+          not-applicable: [{uses: {azure-local-release: 0}}, {uses: {azure-local-release: 2603}}]
 
   - of: azure-local-releases.of-march-2026
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
-      - {uses: azure-local-release, applies: {uses.azure-local-release: [2510, 2511, 2512, 2601, 2602]}}
+      - {uses: azure-local-release, applies: {uses.azure-local-release: [2510, 2511, 2512, 2601, 2602]},
+         examples: {holds: [{uses: {azure-local-release: 2510}}, {uses: {azure-local-release: 2511}}, {uses: {azure-local-release: 2512}}, {uses: {azure-local-release: 2601}}, {uses: {azure-local-release: 2602}}]}}
 
   - of: azure-local-releases.from-2607
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
-      - {uses: azure-local-release, applies: {uses.azure-local-release: {at_least: 2607, at_most: 2609}}}
+      - {uses: azure-local-release, applies: {uses.azure-local-release: {at_least: 2607, at_most: 2609}},
+         examples: {holds: [{uses: {azure-local-release: 2607}}, {uses: {azure-local-release: 2608}}, {uses: {azure-local-release: 2609}}], not-applicable: [{uses: {azure-local-release: 0}}, {uses: {azure-local-release: 2610}}]}}
 
   - of: azure-local-releases.from-2610
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
-      - {uses: azure-local-release, applies: {uses.azure-local-release: {at_least: 2610, at_most: 2612}}}
+      - {uses: azure-local-release, applies: {uses.azure-local-release: {at_least: 2610, at_most: 2612}},
+         examples: {holds: [{uses: {azure-local-release: 2610}}, {uses: {azure-local-release: 2611}}, {uses: {azure-local-release: 2612}}], not-applicable: [{uses: {azure-local-release: 0}}, {uses: {azure-local-release: 2613}}]}}
 
   - of: azure-local-releases.build-after-23h2
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - {uses: azure-local-24h2}
 
   - of: azure-local-stretched.not-from-23h2
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: azure-local-stretched-cluster
         caps: not-supported
@@ -44,6 +66,7 @@ parts:
         fix: Build a system in each site and replicate between them.
 
   - of: azure-local-host-network.adapters
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - {uses: rdma}
       - {uses: switch-embedded-teaming}
@@ -57,6 +80,7 @@ parts:
         fix: Use the drivers of the adapters' maker.
 
   - of: azure-local-network-design.storage-network
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: storage-network-gbit
         applies: {not: {count: {nodes: {at_most: 1}}}}
@@ -64,8 +88,13 @@ parts:
         caps: not-as-asked
         failed: Storage traffic of Azure Local needs 10 Gbit/s.
         fix: Connect the machines at 10 Gbit/s or more.
+        examples:
+          holds: [{uses: {storage-network-gbit: 10}, nodes: [{}, {}]}, {uses: {storage-network-gbit: 11}, nodes: [{}, {}]}]
+          fails: [{uses: {storage-network-gbit: 0}, nodes: [{}, {}]}]
+          not-applicable: [{uses: {storage-network-gbit: 0}}]
       # Microsoft's pages disagree about four machines.
-      - {uses: switchless-storage-network, applies: {count: {nodes: {at_most: 3}}}, provided: there are at most three machines}
+      - {uses: switchless-storage-network, applies: {count: {nodes: {at_most: 3}}}, provided: there are at most three machines,
+         examples: {holds: [{}, {nodes: [{}, {}, {}]}], not-applicable: [{nodes: [{}, {}, {}, {}]}]}}
       - id: machines-without-a-switch
         uses: switchless-storage-network
         applies: {not: {all: [{count: {nodes: {at_least: 4}}}, {count: {nodes: {at_most: 4}}}]}}
@@ -73,16 +102,25 @@ parts:
         caps: not-supported
         failed: So many machines of Azure Local need a switch for storage traffic.
         fix: Connect them by switches with RDMA.
+        examples:
+          holds: [{}, {nodes: [{}, {}, {}]}]
+          fails: [{nodes: [{}, {}, {}, {}, {}]}]
+          not-applicable: [{nodes: [{}, {}, {}, {}]}]
 
   - of: azure-local-faq.thirty-days
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: days-without-azure
         requires: {uses.days-without-azure: {at_most: 30}}
         caps: not-as-asked
         failed: Azure Local must sync with Azure once in 30 days.
         fix: Connect it at least once a month.
+        examples:
+          holds: [{uses: {days-without-azure: 0}}, {uses: {days-without-azure: 30}}]
+          fails: [{uses: {days-without-azure: 31}}]
 
   - of: azure-local-racks.two-racks
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: rack-aware-cluster
         applies:
@@ -93,7 +131,15 @@ parts:
               - {all: [{count: {nodes: {at_least: 7}}}, {count: {nodes: {at_most: 7}}}]}
               - {count: {nodes: {at_least: 9}}}
         provided: "it is a new system of up to 4+4 machines, at most 1 ms apart"
-      - {uses: racks, applies: {uses.racks: 2}}
+        examples:
+          holds: [{}, {nodes: [{}, {}, {}, {}]}, {nodes: [{}, {}, {}, {}, {}, {}]}, {nodes: [{}, {}, {}, {}, {}, {}, {}, {}]}]
+          not-applicable:
+            - {nodes: [{}, {}, {}]}
+            - {nodes: [{}, {}, {}, {}, {}]}
+            - {nodes: [{}, {}, {}, {}, {}, {}, {}]}
+            - {nodes: [{}, {}, {}, {}, {}, {}, {}, {}, {}]}
+      - {uses: racks, applies: {uses.racks: 2},
+         examples: {holds: [{uses: {racks: 2}}]}}
       - id: machines-in-racks
         uses: [nodes-in-first-rack, nodes-in-second-rack]
         applies:
@@ -102,14 +148,32 @@ parts:
             - {uses.nodes-in-first-rack: 2, uses.nodes-in-second-rack: 2}
             - {uses.nodes-in-first-rack: 3, uses.nodes-in-second-rack: 3}
             - {uses.nodes-in-first-rack: 4, uses.nodes-in-second-rack: 4}
+        examples:
+          holds:
+            - {uses: {nodes-in-first-rack: 1, nodes-in-second-rack: 1}}
+            - {uses: {nodes-in-first-rack: 2, nodes-in-second-rack: 2}}
+            - {uses: {nodes-in-first-rack: 3, nodes-in-second-rack: 3}}
+            - {uses: {nodes-in-first-rack: 4, nodes-in-second-rack: 4}}
+          not-applicable:
+            - {uses: {nodes-in-second-rack: 1, nodes-in-first-rack: 0}}
+            - {uses: {nodes-in-first-rack: 1, nodes-in-second-rack: 0}}
+            - {uses: {nodes-in-first-rack: 0, nodes-in-second-rack: 2}}
+            - {uses: {nodes-in-first-rack: 2, nodes-in-second-rack: 0}}
+            - {uses: {nodes-in-first-rack: 0, nodes-in-second-rack: 3}}
+            - {uses: {nodes-in-first-rack: 3, nodes-in-second-rack: 0}}
+            - {uses: {nodes-in-first-rack: 0, nodes-in-second-rack: 4}}
+            - {uses: {nodes-in-first-rack: 4, nodes-in-second-rack: 0}}
       - id: external-san
         uses: rack-aware-cluster
         applies: {any: [{uses: san}, {uses: fibre-channel}, {uses: iscsi}]}
         caps: not-supported
         failed: A rack aware cluster of Azure Local has no external SAN.
         fix: Use the drives of the machines.
+        examples:
+          fails: [{uses: {san: true}}, {uses: {fibre-channel: true}}, {uses: {iscsi: true}}]
 
   - of: azure-local-requirements.capacity
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - uses: node-capacity-gb
         applies: {cluster.storage_spaces_direct: true}
@@ -117,26 +181,47 @@ parts:
         caps: not-supported
         failed: With its own drives Azure Local takes at most 400 TB a machine.
         fix: Spread the data over more machines.
+        examples:
+          holds:
+            - {uses: {node-capacity-gb: 0}, cluster: {storage_spaces_direct: true}}
+            - {uses: {node-capacity-gb: 409600}, cluster: {storage_spaces_direct: true}}
+          fails: [{uses: {node-capacity-gb: 409601}, cluster: {storage_spaces_direct: true}}]
       - uses: pool-capacity-gb
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.pool-capacity-gb: {at_most: 4194304}}
         caps: not-supported
         failed: With its own drives Azure Local takes at most 4 PB a system.
         fix: Spread the data over more systems.
+        examples:
+          holds:
+            - {uses: {pool-capacity-gb: 0}, cluster: {storage_spaces_direct: true}}
+            - {uses: {pool-capacity-gb: 4194304}, cluster: {storage_spaces_direct: true}}
+          fails: [{uses: {pool-capacity-gb: 4194305}, cluster: {storage_spaces_direct: true}}]
       - uses: volumes
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.volumes: {at_most: 64}}
         caps: not-supported
         failed: With its own drives Azure Local takes at most 64 volumes a system.
         fix: Spread the data over more systems.
+        examples:
+          holds:
+            - {uses: {volumes: 0}, cluster: {storage_spaces_direct: true}}
+            - {uses: {volumes: 64}, cluster: {storage_spaces_direct: true}}
+          fails: [{uses: {volumes: 65}, cluster: {storage_spaces_direct: true}}]
       - uses: volume-size-gb
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.volume-size-gb: {at_most: 65536}}
         caps: not-supported
         failed: With its own drives Azure Local takes at most 64 TB a volume.
         fix: Spread the data over more volumes.
+        examples:
+          holds:
+            - {uses: {volume-size-gb: 0}, cluster: {storage_spaces_direct: true}}
+            - {uses: {volume-size-gb: 65536}, cluster: {storage_spaces_direct: true}}
+          fails: [{uses: {volume-size-gb: 65537}, cluster: {storage_spaces_direct: true}}]
 
   - of: azure-local-requirements.machines
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
       - {uses: identical-hardware}
       - {uses: hardware-security}
@@ -149,6 +234,9 @@ parts:
         caps: not-as-asked
         failed: Each machine of Azure Local needs 32 GB of memory.
         fix: Add memory.
+        examples:
+          holds: [{uses: {memory-gb: 32}}, {uses: {memory-gb: 33}}]
+          fails: [{uses: {memory-gb: 0}}]
       - uses: different-hardware
         caps: not-as-asked
         failed: The machines of Azure Local differ.
@@ -159,9 +247,12 @@ parts:
         fix: Add a second one.
 
   - of: azure-local-requirements.storage
+    example: {nodes: [{os: {release: azure-local}}]}
     rules:
-      - {uses: san, applies: {cluster.storage_spaces_direct: false}, provided: it is a disaggregated deployment}
-      - {uses: fibre-channel, applies: {cluster.storage_spaces_direct: false}, provided: it is a disaggregated deployment}
+      - {uses: san, applies: {cluster.storage_spaces_direct: false}, provided: it is a disaggregated deployment,
+         examples: {holds: [{cluster: {storage_spaces_direct: false}}]}}
+      - {uses: fibre-channel, applies: {cluster.storage_spaces_direct: false}, provided: it is a disaggregated deployment,
+         examples: {holds: [{cluster: {storage_spaces_direct: false}}]}}
       - uses: raid-controller
         unless_uses: controller-pass-through
         caps: not-supported
@@ -177,3 +268,5 @@ parts:
         caps: not-supported
         failed: The drives of Azure Local are reached by several paths.
         fix: Use drives that are attached to one machine each, by one path.
+        examples:
+          fails: [{cluster: {storage_spaces_direct: true}}]

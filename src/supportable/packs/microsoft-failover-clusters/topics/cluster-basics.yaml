@@ -1,5 +1,6 @@
 parts:
   - of: clustering-requirements.servers-and-networks
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: different-hardware, provided: the cluster passes its validation}
       - {uses: single-nic, unless_uses: iscsi}
@@ -7,31 +8,67 @@ parts:
       - {uses: no-heartbeat-network}
       - {uses: redundant-networks}
   - of: cluster-shared-volumes.ntlm
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: ntlm-disabled, applies: {cluster.workgroup: false, some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}}
+      - {uses: ntlm-disabled, applies: {cluster.workgroup: false, some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}},
+         examples: {holds: [{cluster: {service: mscs, workgroup: false}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2019}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}], unknown: [{nodes: [{os: {release: windows-server-2022}}]}], not-applicable: [{cluster: {workgroup: true}, nodes: [{os: {release: windows-server-2019}}]}, {}, {nodes: [{os: {release: windows-server-2016}}]}]}}
       - id: ntlm-disabled-before-2019
         uses: ntlm-disabled
         applies: {cluster.shared_volumes: true, some: {nodes: {nodes.os.release: {at_most: windows-server-2016}}}}
         caps: not-as-asked
         failed: Before Windows Server 2019, Cluster Shared Volumes need NTLM.
         fix: Allow NTLM on all nodes, or upgrade them.
+        examples:
+          fails:
+            - {cluster: {shared_volumes: true}}
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: windows-server-2016}}]}
+          not-applicable:
+            - {cluster: {shared_volumes: false}}
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: windows-server-2019}}]}
   - of: create-failover-cluster.other-roles
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: generic-clustered-role}
       - {uses: clustered-dtc}
   - of: new-in-failover-clustering.from-2019
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: exchange-server}}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - uses: cluster-sets
         requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         caps: not-supported
         failed: Cluster sets came with Windows Server 2019.
         fix: Upgrade the nodes.
+        examples:
+          holds: [{nodes: [{os: {release: windows-server-2019}}]}, {nodes: [{os: {release: windows-server-2022}}]}]
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}]
       - uses: dtc-on-csv
         requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         caps: not-supported
         failed: MSDTC can use a Cluster Shared Volume only from Windows Server 2019 on.
         fix: Give it a disk of its own, or upgrade the nodes.
+        examples:
+          holds: [{nodes: [{os: {release: windows-server-2019}}]}, {nodes: [{os: {release: windows-server-2022}}]}]
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}]
   - of: dhcp-failover.partners
+    example: {workload: {product: dhcp-server}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {workload: {product: dhcp-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {workload: {product: dhcp-server}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: dhcp-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: dhcp-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - {uses: dhcp-failover}
       - {uses: dhcp-failover-for-ipv6, caps: not-supported, failed: DHCP failover does not take IPv6 scopes., fix: Use split scopes for them.}
@@ -40,22 +77,40 @@ parts:
         caps: not-supported
         failed: A DHCP failover relationship has two partners.
         fix: Give each pair of servers scopes of its own.
+        examples:
+          holds: [{uses: {dhcp-failover-partners: 0}}, {uses: {dhcp-failover-partners: 2}}]
+          fails: [{uses: {dhcp-failover-partners: 3}}]
   - of: workgroup-cluster.no-domain-members
+    example: {cluster: {service: mscs, workgroup: true}, workload: {product: oracle-database}}
     rules:
       - uses: workgroup-and-domain-nodes
         caps: not-supported
         failed: Some nodes are in a workgroup and others in a domain.
         fix: Join all nodes to one domain, or move all to a workgroup.
   - of: cluster-domain-migration.from-2019
+    example: {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {cluster: {service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
-      - {id: exchange, uses: changing-domain, applies: {workload.product: exchange-server}, caps: not-supported, failed: Exchange cannot move to another domain., fix: Install new servers there.}
+      - {id: exchange, uses: changing-domain, applies: {workload.product: exchange-server}, caps: not-supported, failed: Exchange cannot move to another domain., fix: Install new servers there.,
+         examples: {fails: [{workload: {product: exchange-server}}]}}
       - id: before-2019
         uses: changing-domain
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         caps: not-supported
         failed: A cluster before Windows Server 2019 cannot move to another domain.
         fix: Build it anew there.
-      - {uses: changing-domain, applies: {workload.product: [hyper-v, file-server, other]}}
+        examples:
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
+      - {uses: changing-domain, applies: {workload.product: [hyper-v, file-server, other]},
+         examples: {holds: [{workload: {product: hyper-v}}, {workload: {product: file-server}}, {workload: {product: other}}]}}
   - of: create-failover-cluster.computer-object
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: prestaged-cluster-object}

@@ -1,9 +1,20 @@
 parts:
   - of: hyper-v-networks.adapters
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - {uses: rdma-on-lbfo-team, caps: not-supported, failed: RDMA does not work on adapters in an LBFO team., fix: "Leave them unteamed, or use Switch Embedded Teaming."}
       - {uses: cluster-networks-in-one-subnet, caps: not-as-asked, failed: The cluster recognises one address a subnet on each node., fix: Give each cluster network a subnet of its own.}
   - of: clustering-requirements.identical-adapters
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: set-with-different-adapters
         caps: not-as-asked
@@ -11,20 +22,37 @@ parts:
         fix: Use identical adapters, drivers and firmware.
       - {uses: set-with-identical-adapters}
   - of: clustering-requirements.dedicated-iscsi
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: iscsi-on-shared-adapter, caps: not-as-asked, failed: One network adapter carries iSCSI and other traffic., fix: Give iSCSI adapters of its own.}
       - {uses: dedicated-iscsi-adapters}
   - of: cluster-shared-volumes.subnets
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: several-subnets, applies: {workload.product: {is_not: sql-server}}}
+      - {uses: several-subnets, applies: {workload.product: {is_not: sql-server}},
+         examples: {holds: [{workload: {product: oracle-database}}]}}
   - of: cluster-shared-volumes.smb
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: smb-unbound
         applies: {cluster.shared_volumes: true}
         caps: not-as-asked
         failed: Cluster Shared Volumes need SMB between the nodes.
         fix: Switch it on for all adapters that carry cluster traffic.
+        examples:
+          fails: [{cluster: {shared_volumes: true}}]
   - of: ipv6.mandatory
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {workload: {product: file-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: other}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - {uses: ipv6}
       - uses: ipv6-disabled
@@ -32,25 +60,51 @@ parts:
         failed: Microsoft advises against disabling IPv6; parts of Windows may stop working.
         fix: Prefer IPv4 in the prefix policies instead.
   - of: azure-virtual-machines.features
+    example: {cluster: {service: mscs}, nodes: [{virtual: true, cloud: azure}]}
     rules:
       - {uses: network-load-balancing, caps: not-supported, failed: Virtual machines in Azure do not support Network Load Balancing., fix: Use Azure Load Balancer.}
   - of: deprecated-features.still-supported
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: network-load-balancing, applies: {cluster.service: none, some: {nodes: {nodes.cloud: none}}}}
+      - {uses: network-load-balancing, applies: {cluster.service: none, some: {nodes: {nodes.cloud: none}}},
+         examples: {holds: [{cluster: {service: none}, nodes: [{cloud: none}]}, {cluster: {service: none}, nodes: [{cloud: openstack}, {cloud: none}]}], not-applicable: [{cluster: {service: mscs}, nodes: [{cloud: none}]}, {cluster: {service: none}, nodes: [{cloud: openstack}]}]}}
   - of: azure-local-comparison.features
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2019}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: azure-local}}]}
+      not-applicable:
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - uses: network-atc
         requires: {every: {nodes: {nodes.os.release: [windows-server-2025, azure-local]}}}
         caps: not-supported
         failed: Network ATC came with Windows Server 2025.
         fix: Upgrade the nodes.
+        examples:
+          holds: [{nodes: [{os: {release: windows-server-2025}}]}, {nodes: [{os: {release: azure-local}}]}]
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}]
   - of: create-failover-cluster.addresses
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: static-addresses}
-      - {uses: distributed-network-name, applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}}
-      - {uses: azure-load-balancer, applies: {some: {nodes: {nodes.cloud: azure}}}}
+      - {uses: distributed-network-name, applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}},
+         examples: {holds: [{nodes: [{os: {release: windows-server-2019}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}, {nodes: [{os: {release: windows-server-2022}}]}], not-applicable: [{}, {nodes: [{os: {release: windows-server-2016}}]}]}}
+      - {uses: azure-load-balancer, applies: {some: {nodes: {nodes.cloud: azure}}},
+         examples: {holds: [{nodes: [{cloud: azure}]}, {nodes: [{cloud: openstack}, {cloud: azure}]}]}}
   - of: quorum-witness.storage-account
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: availability-zones
         applies: {workload.product: {is_not: sql-server}, some: {nodes: {nodes.cloud: azure}}}
         provided: its storage and witness are zone-redundant
+        examples:
+          holds:
+            - {workload: {product: oracle-database}, nodes: [{cloud: azure}]}
+            - {workload: {product: oracle-database}, nodes: [{cloud: openstack}, {cloud: azure}]}
+          not-applicable: [{nodes: [{cloud: azure}]}, {workload: {product: oracle-database}, nodes: [{cloud: openstack}]}]

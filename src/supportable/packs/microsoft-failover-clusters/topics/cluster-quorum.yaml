@@ -1,28 +1,34 @@
 parts:
   - of: quorum-modes.modes
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: disk-only-quorum, caps: not-as-asked, failed: "The witness disk alone has a vote, and is a single point of failure.", fix: Use node majority with a witness.}
       - {uses: several-witnesses, caps: not-supported, failed: A cluster has one witness at most., fix: Choose one.}
       - {uses: node-majority, provided: a cluster of two nodes has a witness}
   - of: quorum-modes.votes
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: adjusted-votes}
   - of: file-share-witness.not-on-dfs
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: witness-share-replicated
         caps: not-supported
         failed: The witness share is on replicated storage.
         fix: Put it on a share that is not replicated, or use a cloud witness.
   - of: quorum-witness.disk
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: witness-disk-on-some-nodes, caps: not-as-asked, failed: Not every node reaches the witness disk., fix: Present it to all nodes.}
       - {uses: witness-disk-dynamic, caps: not-as-asked, failed: The witness disk is a dynamic disk., fix: Use a basic disk.}
       - {uses: witness-disk-fat, caps: not-as-asked, failed: The witness disk is formatted with FAT., fix: Use NTFS or ReFS.}
       - {uses: witness-disk-with-data, caps: not-as-asked, failed: The witness disk holds other data., fix: Give the witness a small disk of its own.}
       - {uses: witness-disk-with-letter, caps: not-as-asked, failed: "The witness disk has a drive letter, which the guide advises against.", fix: Remove the letter.}
-      - {uses: witness-disk-mb, requires: {uses.witness-disk-mb: {above: 512}}, caps: not-as-asked, failed: The witness disk is no larger than 512 MB., fix: Give it more than 512 MB.}
+      - {uses: witness-disk-mb, requires: {uses.witness-disk-mb: {above: 512}}, caps: not-as-asked, failed: The witness disk is no larger than 512 MB., fix: Give it more than 512 MB.,
+         examples: {holds: [{uses: {witness-disk-mb: 513}}], fails: [{uses: {witness-disk-mb: 0}}, {uses: {witness-disk-mb: 512}}]}}
       - {uses: dedicated-witness-disk}
   - of: quorum-witness.storage-account
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: cloud-witness-on-other-storage
         caps: not-supported
@@ -30,11 +36,13 @@ parts:
         fix: Create one, or use a file share witness.
       - {uses: cloud-witness-account}
   - of: quorum-witness.https
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: cloud-witness-unreachable, caps: not-supported, failed: Not every node can reach the cloud witness., fix: "Open port 443 to Azure for all nodes, or use a file share witness."}
       - {uses: cloud-witness-https}
       - {uses: cloud-witness-proxy, provided: the proxy is set for WinHTTP}
   - of: file-share-witness.one-cluster
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: witness-share-for-several-clusters
         caps: not-as-asked
@@ -42,6 +50,7 @@ parts:
         fix: Give each cluster a share of its own; one server may hold them all.
       - {uses: witness-share-with-data, caps: not-as-asked, failed: The witness share holds other data., fix: Give the witness a share of its own.}
   - of: quorum-witness.apart
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: witness-server-for-several-clusters, provided: each cluster has a share of its own}
       - uses: witness-inside-its-cluster
@@ -50,9 +59,13 @@ parts:
         fix: Put it on a machine outside the cluster, or use a cloud witness.
       - {uses: witness-apart-from-cluster}
   - of: quorum-witness.smb-2
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: witness-smb-version
         requires: {uses.witness-smb-version: {at_least: "2"}}
         caps: not-supported
         failed: The witness share speaks only SMB 1.
         fix: Use a device with SMB 2 or later.
+        examples:
+          holds: [{uses: {witness-smb-version: "2"}}, {uses: {witness-smb-version: "2.0.1"}}]
+          fails: [{uses: {witness-smb-version: "0.0.1"}}]

@@ -1,15 +1,19 @@
 parts:
   - of: cluster-validation.after-a-restore
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: restored-without-validation, caps: not-supported, failed: A restored system is not supported until it has been validated., fix: Run `Test-Cluster` on all nodes.}
   - of: failover-cluster-support-policy.changes-validated
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: major-change-without-validation, caps: not-as-asked, failed: The cluster was not validated again after a major change., fix: Run `Test-Cluster` on all nodes.}
       - {uses: validated-after-change, provided: it passed}
   - of: cluster-validation.minor-changes
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: minor-change-without-validation, provided: the cluster passed its validation before}
   - of: cluster-validation.in-production
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: storage-tests-skipped-for-new-hardware
         caps: not-as-asked
@@ -18,6 +22,7 @@ parts:
       - {uses: storage-tests-skipped, provided: "the cluster passed all tests before, and its servers and storage are unchanged"}
       - {uses: validation-in-production, provided: disks in use are left out of the storage tests}
   - of: cluster-aware-updating.one-domain
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: cluster-aware-updating
         requires: {cluster.workgroup: false}
@@ -25,11 +30,15 @@ parts:
         failed: Cluster-Aware Updating needs all nodes in one Active Directory domain.
         fix: Update the nodes one by one, or join them to a domain.
         provided: nothing else installs updates on the nodes by itself
+        examples:
+          holds: [{cluster: {workgroup: false}}]
+          fails: [{cluster: {workgroup: true}}]
       - uses: cau-from-another-domain
         caps: not-as-asked
         failed: Cluster-Aware Updating needs all nodes and its coordinator in one Active Directory domain.
         fix: Let the cluster update itself, or coordinate it from a machine of its domain.
   - of: cluster-aware-updating.no-other-updates
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: [cluster-aware-updating, other-automatic-updates]
         id: other-automatic-updates
@@ -37,15 +46,20 @@ parts:
         failed: Beside Cluster-Aware Updating something else installs updates on the nodes by itself.
         fix: Exclude the nodes from all other automatic updates.
   - of: cluster-updates.same-on-all
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: different-patch-levels, applies: {workload.product: {is_not: sql-server}}, caps: not-as-asked, failed: The nodes have different updates., fix: Install the same on all.}
+      - {uses: different-patch-levels, applies: {workload.product: {is_not: sql-server}}, caps: not-as-asked, failed: The nodes have different updates., fix: Install the same on all.,
+         examples: {fails: [{workload: {product: oracle-database}}]}}
       - {uses: different-updates-while-patching, provided: all nodes get the same updates in the end}
       - {uses: same-patch-levels}
   - of: cluster-rolling-upgrade.in-place
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: node-upgraded-in-place}
-      - {uses: upgrade-without-downtime, applies: {any: [{workload.product: hyper-v}, {workload.topology: scale-out-file-server}]}}
+      - {uses: upgrade-without-downtime, applies: {any: [{workload.product: hyper-v}, {workload.topology: scale-out-file-server}]},
+         examples: {holds: [{workload: {topology: scale-out-file-server}}, {workload: {product: hyper-v, topology: single-copy-cluster}}]}}
   - of: cluster-rolling-upgrade.next-release
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: os-upgrade-from
         requires:
@@ -58,11 +72,42 @@ parts:
         failed: A cluster is upgraded only to the next release of Windows Server, and from 2012 R2 at the earliest.
         fix: Upgrade one release at a time, or move the workload to a new cluster.
         provided: the nodes are upgraded one at a time
+        examples:
+          holds:
+            - {uses: {os-upgrade-from: windows-server-2012-r2}}
+            - {uses: {os-upgrade-from: windows-server-2016}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: windows-server-2019}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: windows-server-2022}, nodes: [{os: {release: windows-server-2025}}]}
+          fails:
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}, nodes: [{os: {release: "windows-nt-4.0"}}, {}]}
+            - {uses: {os-upgrade-from: windows-server-2016}}
+            - {uses: {os-upgrade-from: windows-server-2016}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: windows-server-2019}}
+            - {uses: {os-upgrade-from: windows-server-2019}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {os-upgrade-from: windows-server-2022}}
+            - {uses: {os-upgrade-from: windows-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
       - uses: three-releases
         caps: not-supported
         failed: A cluster has at most two releases of Windows Server in it, one following the other.
         fix: Finish one upgrade before the next begins.
   - of: windows-upgrade-paths.in-place
+    example: {workload: {product: hyper-v}, cluster: {service: none}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {workload: {product: file-server}, cluster: {service: none}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: dhcp-server}, cluster: {service: none}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: other}, cluster: {service: none}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, cluster: {service: none}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {cluster: {service: none}, workload: {product: exchange-server}}
+        - {workload: {product: hyper-v}, cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: hyper-v}, cluster: {service: none}, nodes: [{os: {release: windows-server-2012-r2}}]}
+        - {workload: {product: hyper-v}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: os-upgrade-from
         requires:
@@ -74,11 +119,47 @@ parts:
         caps: not-supported
         failed: Windows Server cannot be upgraded in place over so many releases.
         fix: Upgrade in several steps, or install it anew.
+        examples:
+          holds:
+            - {uses: {os-upgrade-from: windows-server-2012}}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: windows-server-2016}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: windows-server-2016}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: windows-server-2019}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {os-upgrade-from: windows-server-2016}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {os-upgrade-from: windows-server-2022}, nodes: [{os: {release: windows-server-2025}}]}
+          fails:
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}}
+            - {uses: {os-upgrade-from: windows-server-2012}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: windows-server-2012}, nodes: [{os: {release: "windows-nt-4.0"}}, {}]}
+            - {uses: {os-upgrade-from: windows-server-2016}}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: windows-server-2016}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {os-upgrade-from: windows-server-2012}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {os-upgrade-from: windows-server-2025}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {os-upgrade-from: windows-server-2012-r2}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
   - of: windows-upgrade-paths.restrictions
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {workload: {product: file-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: dhcp-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: other}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - {uses: upgrade-changes-installation, caps: not-supported, failed: An in-place upgrade cannot make this change., fix: Install the server anew.}
       - {uses: upgrade-to-datacenter}
   - of: cluster-rolling-upgrade.functional-level
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: rollback-after-functional-level
         caps: not-supported
@@ -90,6 +171,18 @@ parts:
         fix: Upgrade or evict the remaining nodes first.
       - {uses: rollback-before-functional-level}
   - of: cluster-rolling-upgrade.end-soon
+    example: {cluster: {service: mscs, rolling_upgrade: operating-system}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs, rolling_upgrade: operating-system}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs, rolling_upgrade: operating-system}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2019}}]}
+        - {cluster: {service: mscs, rolling_upgrade: operating-system}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2022}}]}
+        - {cluster: {service: mscs, rolling_upgrade: operating-system}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2025}}]}
+      not-applicable:
+        - {cluster: {rolling_upgrade: operating-system}, workload: {product: exchange-server}}
+        - {workload: {product: sql-server}, cluster: {rolling_upgrade: operating-system, service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2016}}]}
+        - {cluster: {service: mscs, rolling_upgrade: operating-system}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs, rolling_upgrade: workload}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: storage-changed-in-mixed-mode
         caps: not-as-asked

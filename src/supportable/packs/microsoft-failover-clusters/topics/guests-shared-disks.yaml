@@ -1,17 +1,37 @@
 # The disks that Windows clusters in virtual machines share on Hyper-V and in Azure.
 parts:
   - of: vhd-sets.guest-clusters
+    example: {cluster: {service: mscs, shared_storage: vhd-set}, nodes: [{hypervisor: hyper-v, cloud: none}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs, shared_storage: vhd-set}, nodes: [{cloud: openstack}, {hypervisor: hyper-v, cloud: none}]}
+        - {cluster: {service: mscs, shared_storage: vhd-set}, nodes: [{hypervisor: azure-local, cloud: none}]}
+      not-applicable:
+        - {cluster: {shared_storage: rdm-physical}, nodes: [{hypervisor: hyper-v, cloud: none}]}
+        - {cluster: {shared_storage: vhd-set, service: veritas-cluster-server}, nodes: [{hypervisor: hyper-v, cloud: none}]}
+        - {cluster: {service: mscs, shared_storage: vhd-set}, nodes: [{cloud: openstack}]}
+        - {cluster: {service: mscs, shared_storage: vhd-set}, nodes: [{cloud: none, hypervisor: vmware}]}
     rules:
       - {uses: resizing-vhd-sets}
       - {uses: hyper-v-replica}
-      - {uses: vm-snapshots, applies: {workload.product: {is_not: sql-server}}, provided: the checkpoints are application-consistent}
+      - {uses: vm-snapshots, applies: {workload.product: {is_not: sql-server}}, provided: the checkpoints are application-consistent,
+         examples: {holds: [{workload: {product: exchange-server}}]}}
 
   - of: azure-shared-disks.windows
+    example: {cluster: {service: mscs, shared_storage: azure-shared-disk}, nodes: [{cloud: azure}]}
+    examples:
+      holds: [{cluster: {service: mscs, shared_storage: azure-shared-disk}, nodes: [{cloud: openstack}, {cloud: azure}]}]
+      not-applicable:
+        - {cluster: {shared_storage: rdm-physical}, nodes: [{cloud: azure}]}
+        - {cluster: {shared_storage: azure-shared-disk, service: veritas-cluster-server}, nodes: [{cloud: azure}]}
+        - {cluster: {service: mscs, shared_storage: azure-shared-disk}, nodes: [{cloud: openstack}]}
     rules:
       - {uses: azure-ssd}
-      - {uses: azure-ultra-disks, applies: {workload.product: {is_not: sql-server}}}
+      - {uses: azure-ultra-disks, applies: {workload.product: {is_not: sql-server}},
+         examples: {holds: [{workload: {product: exchange-server}}]}}
 
   - of: azure-shared-disks.limitations
+    example: {cluster: {service: mscs, shared_storage: azure-shared-disk}, nodes: [{cloud: azure}]}
     rules:
       - {uses: azure-standard-hdd, caps: not-supported, failed: A Standard HDD cannot be an Azure shared disk., fix: Use an SSD.}
       - {uses: azure-host-caching, caps: not-supported, failed: Azure shared disks have no host caching., fix: Set it to none.}
@@ -26,8 +46,11 @@ parts:
         caps: not-supported
         failed: A disk that is not zone-redundant is shared across availability zones.
         fix: Use a Premium SSD with ZRS.
+        examples:
+          fails: [{uses: {azure-ultra-disks: true}}, {uses: {azure-lrs-disks: true}}]
 
   - of: azure-vmware-clusters.ruled-out
+    example: {cluster: {service: mscs, shared_storage: vsan}, nodes: [{cloud: azure-vmware-solution}]}
     rules:
       - {uses: stretched-vsan, caps: not-supported, failed: Azure VMware Solution rules out stretched vSAN under a cluster with shared disks., fix: Use vSAN of one site.}
       - uses: enhanced-vmotion-compatibility

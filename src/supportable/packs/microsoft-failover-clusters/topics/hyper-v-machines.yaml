@@ -1,20 +1,29 @@
 # The virtual machines that hosts of Hyper-V run.
 parts:
   - of: hyper-v-limits.virtual-machines
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: hyper-v-vms-per-host
         requires: {uses.hyper-v-vms-per-host: {at_most: 1024}}
         caps: not-supported
         failed: Hyper-V runs at most 1,024 virtual machines on a host.
         fix: Spread them over more hosts.
-      - {id: few, uses: hyper-v-vms, applies: {uses.hyper-v-vms: {at_most: 1024}}}
-      - {id: spread, uses: hyper-v-vms, applies: {cluster.service: mscs, uses.hyper-v-vms: {above: 1024}}, provided: "no host runs more than 1,024"}
+        examples:
+          holds: [{uses: {hyper-v-vms-per-host: 0}}, {uses: {hyper-v-vms-per-host: 1024}}]
+          fails: [{uses: {hyper-v-vms-per-host: 1025}}]
+      - {id: few, uses: hyper-v-vms, applies: {uses.hyper-v-vms: {at_most: 1024}},
+         examples: {holds: [{uses: {hyper-v-vms: 0}}, {uses: {hyper-v-vms: 1024}}], not-applicable: [{uses: {hyper-v-vms: 1025}}]}}
+      - {id: spread, uses: hyper-v-vms, applies: {cluster.service: mscs, uses.hyper-v-vms: {above: 1024}}, provided: "no host runs more than 1,024",
+         examples: {holds: [{uses: {hyper-v-vms: 1025}, cluster: {service: mscs}}], not-applicable: [{uses: {hyper-v-vms: 1025}, cluster: {service: veritas-cluster-server}}, {cluster: {service: mscs}, uses: {hyper-v-vms: 0}}, {cluster: {service: mscs}, uses: {hyper-v-vms: 1024}}]}}
       - id: in-a-cluster
         uses: hyper-v-vms
         applies: {uses.hyper-v-vms: {above: 8000}}
         caps: not-supported
         failed: Hyper-V runs at most 1,024 virtual machines on a host and 8,000 in a cluster.
         fix: Spread them over more hosts or clusters.
+        examples:
+          fails: [{uses: {hyper-v-vms: 8001}}]
+          not-applicable: [{uses: {hyper-v-vms: 8000}}]
       - id: too-few-hosts
         uses: hyper-v-vms
         applies:
@@ -29,8 +38,33 @@ parts:
         caps: not-supported
         failed: Hyper-V runs at most 1,024 virtual machines on a host.
         fix: Spread them over more hosts.
+        examples:
+          fails:
+            - {uses: {hyper-v-vms: 2049}, cluster: {service: mscs}}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 2049}, nodes: [{}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 3073}, nodes: [{}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 4097}, nodes: [{}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 5121}, nodes: [{}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 6145}, nodes: [{}, {}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 7169}, nodes: [{}, {}, {}, {}, {}, {}, {}]}
+          not-applicable:
+            - {uses: {hyper-v-vms: 2049}, cluster: {service: veritas-cluster-server}}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 0}}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 2048}}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 2049}, nodes: [{}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 3072}, nodes: [{}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 3073}, nodes: [{}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 4096}, nodes: [{}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 4097}, nodes: [{}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 5120}, nodes: [{}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 5121}, nodes: [{}, {}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 6144}, nodes: [{}, {}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 6145}, nodes: [{}, {}, {}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 7168}, nodes: [{}, {}, {}, {}, {}, {}, {}]}
+            - {cluster: {service: mscs}, uses: {hyper-v-vms: 7169}, nodes: [{}, {}, {}, {}, {}, {}, {}, {}]}
 
   - of: hyper-v-limits.processors
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: hyper-v-vcpus, provided: the guest's system supports as many}
       - id: of-generation-1
@@ -39,6 +73,9 @@ parts:
         caps: not-supported
         failed: A virtual machine of generation 1 has at most 64 processors.
         fix: Use generation 2.
+        examples:
+          holds: [{uses: {hyper-v-vcpus: 0}}, {uses: {hyper-v-vcpus: 64}}]
+          fails: [{uses: {hyper-v-vcpus: 65}}]
       - id: of-the-release
         uses: hyper-v-vcpus
         requires:
@@ -49,15 +86,36 @@ parts:
         caps: not-supported
         failed: A virtual machine has at most 240 processors on Windows Server 2016 and 2019, 1,024 on 2022 and 2,048 on 2025.
         fix: Give it fewer.
+        examples:
+          holds:
+            - {uses: {hyper-v-vcpus: 0}}
+            - {uses: {hyper-v-vcpus: 240}}
+            - {uses: {hyper-v-vcpus: 241}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {hyper-v-vcpus: 1024}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {hyper-v-vcpus: 241}, nodes: [{os: {release: windows-server-2022}}, {os: {release: windows-server-2025}}]}
+            - {uses: {hyper-v-vcpus: 1025}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {hyper-v-vcpus: 2048}, nodes: [{os: {release: windows-server-2025}}]}
+          fails:
+            - {uses: {hyper-v-vcpus: 241}}
+            - {uses: {hyper-v-vcpus: 1025}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {hyper-v-vcpus: 241}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {uses: {hyper-v-vcpus: 241}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {hyper-v-vcpus: 2049}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {hyper-v-vcpus: 241}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
 
   - of: hyper-v-limits.disks
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: vhdx}
-      - {uses: vhdx-size-gb, requires: {uses.vhdx-size-gb: {at_most: 65536}}, caps: not-supported, failed: A VHDX holds at most 64 TB., fix: Use several VHDX files.}
-      - {uses: vhd-size-gb, requires: {uses.vhd-size-gb: {at_most: 2040}}, caps: not-supported, failed: "A VHD holds at most 2,040 GB.", fix: Use a VHDX.}
-      - {uses: vm-checkpoints, requires: {uses.vm-checkpoints: {at_most: 50}}, caps: not-supported, failed: A virtual machine has at most 50 checkpoints., fix: Keep fewer.}
+      - {uses: vhdx-size-gb, requires: {uses.vhdx-size-gb: {at_most: 65536}}, caps: not-supported, failed: A VHDX holds at most 64 TB., fix: Use several VHDX files.,
+         examples: {holds: [{uses: {vhdx-size-gb: 0}}, {uses: {vhdx-size-gb: 65536}}], fails: [{uses: {vhdx-size-gb: 65537}}]}}
+      - {uses: vhd-size-gb, requires: {uses.vhd-size-gb: {at_most: 2040}}, caps: not-supported, failed: "A VHD holds at most 2,040 GB.", fix: Use a VHDX.,
+         examples: {holds: [{uses: {vhd-size-gb: 0}}, {uses: {vhd-size-gb: 2040}}], fails: [{uses: {vhd-size-gb: 2041}}]}}
+      - {uses: vm-checkpoints, requires: {uses.vm-checkpoints: {at_most: 50}}, caps: not-supported, failed: A virtual machine has at most 50 checkpoints., fix: Keep fewer.,
+         examples: {holds: [{uses: {vm-checkpoints: 0}}, {uses: {vm-checkpoints: 50}}], fails: [{uses: {vm-checkpoints: 51}}]}}
 
   - of: hyper-v-features.of-virtual-machines
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: hyper-v-dynamic-memory}
       - {uses: static-memory}
@@ -72,26 +130,40 @@ parts:
       - {uses: vm-secure-boot, unless_uses: generation-1-vms}
 
   - of: hyper-v-features.generation
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: vm-generation-change, caps: not-supported, failed: The generation of a virtual machine cannot be changed., fix: Create a new machine of the other generation.}
 
   - of: hyper-v-requirements.hardware
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: shielded-vms, unless_uses: generation-1-vms, provided: the hosts have UEFI and the virtual machines are of generation 2}
 
   - of: cluster-shared-volumes.no-pass-through
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: csv-as-pass-through-disk, caps: not-supported, failed: A Cluster Shared Volume cannot be a pass-through disk., fix: "Use another disk of the cluster, or a VHDX."}
 
   - of: cluster-rolling-upgrade.configuration-version
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: vm-configuration-version
         applies: {uses.vm-configuration-version: {below: "8"}, some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
         caps: not-supported
         failed: Virtual machines of a configuration version before 8.0 do not run on Windows Server 2022 or later.
         fix: Raise their version on an older host first.
+        examples:
+          fails:
+            - {uses: {vm-configuration-version: "0.0.1"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "0.0.1"}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "0.0.1"}, nodes: [{os: {release: windows-server-2025}}]}
+          not-applicable:
+            - {uses: {vm-configuration-version: "8"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "0.0.1"}}
+            - {uses: {vm-configuration-version: "0.0.1"}, nodes: [{os: {release: windows-server-2019}}]}
 
   - of: hyper-v-versions.of-hosts
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: vm-configuration-version
         applies: {uses.vm-configuration-version: {at_least: "5"}}
@@ -104,14 +176,36 @@ parts:
         caps: not-supported
         failed: Windows Server 2016 runs virtual machines up to configuration version 8.0, 2019 up to 9.0, 2022 up to 10.0 and 2025 up to 12.0.
         fix: Upgrade the hosts, or create a new machine with the same disks.
+        examples:
+          holds:
+            - {uses: {vm-configuration-version: "8.0"}}
+            - {uses: {vm-configuration-version: "5"}}
+            - {uses: {vm-configuration-version: "8.0.0.1"}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {vm-configuration-version: "9.0"}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {vm-configuration-version: "8.0.0.1"}, nodes: [{os: {release: windows-server-2019}}, {os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "9.0.0.1"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "10.0"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "9.0.0.1"}, nodes: [{os: {release: windows-server-2022}}, {os: {release: windows-server-2025}}]}
+            - {uses: {vm-configuration-version: "10.0.0.1"}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {vm-configuration-version: "12.0"}, nodes: [{os: {release: windows-server-2025}}]}
+          fails:
+            - {uses: {vm-configuration-version: "8.0.0.1"}}
+            - {uses: {vm-configuration-version: "10.0"}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {vm-configuration-version: "8.0.0.1"}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {uses: {vm-configuration-version: "12.0"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "8.0.0.1"}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {uses: {vm-configuration-version: "12.0.0.1"}, nodes: [{os: {release: windows-server-2025}}]}
+            - {uses: {vm-configuration-version: "8.0.0.1"}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
       - uses: lowering-configuration-version
         caps: not-supported
         failed: The configuration version of a virtual machine cannot be lowered.
         fix: Create a new machine with the same disks.
 
   - of: hyper-v-devices.limitations
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: discrete-device-assignment, applies: {cluster.service: none}}
+      - {uses: discrete-device-assignment, applies: {cluster.service: none},
+         examples: {holds: [{cluster: {service: none}}]}}
       - id: no-live-migration
         uses: [discrete-device-assignment, hyper-v-live-migration]
         unless_uses: gpu-partitioning
@@ -128,32 +222,64 @@ parts:
         caps: not-supported
         failed: A virtual machine with an assigned device cannot be made highly available.
         fix: Leave it outside the cluster's roles, or use Windows Server 2025.
+        examples:
+          fails:
+            - {cluster: {service: mscs}}
+            - {cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
+            - {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2022}}]}
+          not-applicable:
+            - {cluster: {service: veritas-cluster-server}}
+            - {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2025}}]}
 
   - of: hyper-v-gpus.partitions
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: gpu-partitioning
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}
         provided: the GPUs are listed for it and alike
+        examples:
+          holds:
+            - {nodes: [{os: {release: windows-server-2025}}]}
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
+          not-applicable: [{}, {nodes: [{os: {release: windows-server-2022}}]}]
       - id: release
         uses: gpu-partitioning
         applies: {cluster.service: mscs, some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}
         caps: not-supported
         failed: GPU partitioning in a cluster needs Windows Server 2025.
         fix: Upgrade the hosts.
+        examples:
+          fails:
+            - {cluster: {service: mscs}}
+            - {cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
+            - {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2022}}]}
+          not-applicable:
+            - {cluster: {service: veritas-cluster-server}}
+            - {cluster: {service: mscs}, nodes: [{os: {release: windows-server-2025}}]}
       - id: edition
         uses: gpu-partitioning
         applies: {cluster.service: mscs, some: {nodes: {nodes.os.edition: standard}}}
         caps: not-supported
         failed: GPU partitioning in a cluster needs the Datacenter edition.
         fix: Convert the hosts to it.
+        examples:
+          fails:
+            - {cluster: {service: mscs}, nodes: [{os: {edition: standard}}]}
+            - {cluster: {service: mscs}, nodes: [{os: {edition: standard}}, {os: {edition: enterprise}}]}
+          not-applicable:
+            - {cluster: {service: veritas-cluster-server}, nodes: [{os: {edition: standard}}]}
+            - {cluster: {service: mscs}, nodes: [{os: {edition: enterprise}}]}
       - id: same-gpus
         uses: [gpu-partitioning, different-gpus]
         applies: {cluster.service: mscs}
         caps: not-supported
         failed: GPU partitioning needs the same GPUs in all nodes.
         fix: Use one make and model.
+        examples:
+          fails: [{cluster: {service: mscs}}]
 
   - of: windows-guests-on-hyper-v.clients
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: windows-10-guests}
       - {uses: windows-11-guests, provided: the virtual machine is of generation 2}
@@ -163,6 +289,9 @@ parts:
         caps: not-supported
         failed: Windows 11 needs a host of Windows Server 2019 or later.
         fix: Upgrade the hosts first.
+        examples:
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}]
+          not-applicable: [{nodes: [{os: {release: windows-server-2019}}]}]
       - id: windows-11-generation
         uses: [windows-11-guests, generation-1-vms]
         caps: not-supported
@@ -171,18 +300,24 @@ parts:
       - {uses: old-windows-client-guests, caps: not-as-asked, failed: This Windows is not among the supported guests of Hyper-V., fix: Upgrade the guest.}
 
   - of: virtual-domain-controllers.as-guests
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: virtual-domain-controllers}
 
   - of: nested-virtualization.not-for-clusters
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: nested-virtualisation
         requires: {cluster.service: none}
         caps: not-as-asked
         failed: Nested virtualization is not suitable for a failover cluster.
         fix: Use physical hosts for production.
+        examples:
+          holds: [{cluster: {service: none}}]
+          fails: [{cluster: {service: mscs}}]
 
   - of: nested-virtualization.no-other-hypervisor
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: other-hypervisor-in-hyper-v
         caps: not-supported

@@ -1,31 +1,65 @@
 # The disks of Windows clusters: how they are attached, formatted and protected.
 parts:
   - of: booting-from-san.by-its-vendor
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: boot-from-san, provided: the SAN's vendor supports booting from it}
 
   - of: extending-cluster-disks.online
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008}}]}
+    examples:
+      holds:
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2008}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008-r2}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
+      not-applicable:
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2008}}]}
+        - {cluster: {service: mscs}, workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2008}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2003-r2}}]}
+        - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: extending-cluster-disks, applies: {some: {nodes: {nodes.virtual: false}}}, provided: the storage can grow the LUN}
+      - {uses: extending-cluster-disks, applies: {some: {nodes: {nodes.virtual: false}}}, provided: the storage can grow the LUN,
+         examples: {holds: [{nodes: [{virtual: false}]}, {nodes: [{virtual: true}, {virtual: false}]}]}}
 
   - of: cluster-shared-volumes.no-fat
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: fat
         applies: {cluster.shared_volumes: true}
         caps: not-supported
         failed: A Cluster Shared Volume cannot be formatted with FAT.
         fix: Use NTFS or ReFS.
+        examples:
+          fails: [{cluster: {shared_volumes: true}}]
       - id: refs-on-2012
         uses: refs
         applies: {cluster.shared_volumes: true, some: {nodes: {nodes.os.release: windows-server-2012}}}
         caps: not-supported
         failed: On Windows Server 2012 a Cluster Shared Volume cannot be formatted with ReFS.
         fix: Use NTFS.
+        examples:
+          fails:
+            - {cluster: {shared_volumes: true}}
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: "windows-nt-4.0"}}, {}]}
+          not-applicable:
+            - {cluster: {shared_volumes: false}}
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: windows-server-2012-r2}}]}
       - uses: refs
         applies: {cluster.shared_volumes: true, cluster.storage_spaces_direct: false, some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}}
         provided: you accept redirected I/O where the volume is on a SAN
+        examples:
+          holds:
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: windows-server-2012-r2}}]}
+            - {cluster: {shared_volumes: true}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012-r2}}]}
+          unknown: [{cluster: {shared_volumes: true}, nodes: [{os: {release: windows-server-2016}}]}]
+          not-applicable:
+            - {cluster: {shared_volumes: false}, nodes: [{os: {release: windows-server-2012-r2}}]}
+            - {cluster: {shared_volumes: true, storage_spaces_direct: true}, nodes: [{os: {release: windows-server-2012-r2}}]}
+            - {cluster: {shared_volumes: true}}
 
   - of: cluster-shared-volumes.no-witness
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: csv-as-witness
         caps: not-supported
@@ -33,6 +67,7 @@ parts:
         fix: Give the witness a small disk of its own.
 
   - of: cluster-shared-volumes.system-drive
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: same-system-drive-letter}
       - uses: different-system-drive-letters
@@ -40,22 +75,32 @@ parts:
         caps: not-as-asked
         failed: The nodes have different letters for their system drives.
         fix: Install Windows on the same letter everywhere.
+        examples:
+          fails: [{cluster: {shared_volumes: true}}]
 
   - of: clustering-requirements.basic-disks
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: basic-disks}
       - {uses: ntfs}
       - {uses: refs}
 
   - of: clustering-requirements.shared-storage
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: san, applies: {cluster.storage_spaces_direct: false}}
-      - {uses: iscsi, applies: {cluster.storage_spaces_direct: false}}
-      - {uses: fibre-channel, applies: {cluster.storage_spaces_direct: false}}
-      - {uses: shared-sas, applies: {cluster.storage_spaces_direct: false}}
-      - {uses: multipath-io, applies: {cluster.storage_spaces_direct: false}}
+      - {uses: san, applies: {cluster.storage_spaces_direct: false},
+         examples: {holds: [{}]}}
+      - {uses: iscsi, applies: {cluster.storage_spaces_direct: false},
+         examples: {holds: [{}]}}
+      - {uses: fibre-channel, applies: {cluster.storage_spaces_direct: false},
+         examples: {holds: [{}]}}
+      - {uses: shared-sas, applies: {cluster.storage_spaces_direct: false},
+         examples: {holds: [{}]}}
+      - {uses: multipath-io, applies: {cluster.storage_spaces_direct: false},
+         examples: {holds: [{}]}}
 
   - of: clustering-requirements.one-storage-stack
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: identical-storage-stack}
       - {uses: different-hbas, provided: the storage vendor confirms the mix}
@@ -65,6 +110,7 @@ parts:
         fix: Install the same version on all.
 
   - of: clustering-requirements.one-cluster-a-device
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: lun-masking}
       - uses: lun-shared-between-clusters
@@ -73,21 +119,30 @@ parts:
         fix: Give each cluster LUNs of its own, by masking or zoning.
 
   - of: bitlocker-in-clusters.volumes
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: bitlocker}
 
   - of: deduplication.in-clusters
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: deduplication
         unless_uses: [nested-resiliency, mirror-accelerated-parity]
         applies: {not: {any: [{workload.product: hyper-v}, {workload.topology: scale-out-file-server}]}}
         provided: every node has the feature and the volume has one tier
+        examples:
+          holds: [{workload: {product: file-server, topology: single-copy-cluster}}]
+          not-applicable:
+            - {workload: {topology: single-copy-cluster}}
+            - {workload: {product: file-server, topology: scale-out-file-server}}
       - id: refs-on-2016
         uses: [deduplication, refs]
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         caps: not-supported
         failed: Windows Server 2016 does not deduplicate ReFS.
         fix: Use NTFS, or upgrade the nodes.
+        examples:
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
       - id: several-tiers
         uses: [deduplication, mirror-accelerated-parity]
         caps: not-supported
@@ -97,6 +152,7 @@ parts:
       - {id: on-ntfs, uses: [deduplication, ntfs], unless_uses: nested-resiliency, provided: every node has the feature and the volume has one tier}
 
   - of: deduplication-workloads.any
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - id: virtual-desktops
         uses: [deduplication, vdi]
@@ -107,3 +163,5 @@ parts:
         unless_uses: [vdi, nested-resiliency, mirror-accelerated-parity]
         applies: {workload.product: hyper-v}
         provided: "every node has the feature, the volume has one tier and you tested the speed"
+        examples:
+          holds: [{}]

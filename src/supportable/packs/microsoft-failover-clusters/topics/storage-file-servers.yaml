@@ -1,6 +1,12 @@
 # What clustered file servers serve.
 parts:
   - of: scale-out-file-server.for-application-data
+    example: {cluster: {service: mscs}, workload: {product: file-server, topology: scale-out-file-server}}
+    examples:
+      not-applicable:
+        - {workload: {topology: scale-out-file-server, product: exchange-server}}
+        - {workload: {product: file-server, topology: scale-out-file-server}, cluster: {service: veritas-cluster-server}}
+        - {cluster: {service: mscs}, workload: {product: file-server, topology: single-copy-cluster}}
     rules:
       - {uses: application-data-shares}
       - uses: user-files
@@ -37,41 +43,69 @@ parts:
         fix: Use a clustered file server for general use.
 
   - of: scale-out-file-server.features-for-general-use
+    example: {cluster: {service: mscs}, workload: {product: file-server, topology: single-copy-cluster}}
+    examples:
+      not-applicable:
+        - {workload: {topology: single-copy-cluster, product: exchange-server}}
+        - {workload: {product: file-server, topology: single-copy-cluster}, cluster: {service: veritas-cluster-server}}
+        - {cluster: {service: mscs}, workload: {product: file-server, topology: scale-out-file-server}}
     rules:
-      - {uses: dfs-namespaces, applies: {cluster.shared_volumes: false}}
-      - {uses: dfs-namespace-root, applies: {cluster.shared_volumes: false}}
-      - {uses: dfs-replication, applies: {cluster.shared_volumes: false}}
-      - {uses: file-quotas, applies: {cluster.shared_volumes: false}}
-      - {uses: file-screens, applies: {cluster.shared_volumes: false}}
-      - {uses: branchcache, applies: {cluster.shared_volumes: false}}
-      - {uses: work-folders, applies: {cluster.shared_volumes: false}}
-      - {uses: nfs-shares, applies: {cluster.shared_volumes: false}}
-      - {uses: user-files, applies: {cluster.shared_volumes: false}}
+      - {uses: dfs-namespaces, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: dfs-namespace-root, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: dfs-replication, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: file-quotas, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: file-screens, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: branchcache, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: work-folders, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: nfs-shares, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
+      - {uses: user-files, applies: {cluster.shared_volumes: false},
+         examples: {holds: [{cluster: {shared_volumes: false}}]}}
 
   - of: dfs-replication.ntfs
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: dfs-replication
         applies: {any: [{cluster.shared_volumes: true}, {uses: refs}]}
         caps: not-supported
         failed: DFS Replication works neither on Cluster Shared Volumes nor on ReFS.
         fix: Keep its folders on an ordinary cluster disk with NTFS.
+        examples:
+          fails: [{cluster: {shared_volumes: true}}, {cluster: {shared_volumes: false}, uses: {refs: true}}]
 
   - of: dfs-namespaces.stand-alone
+    example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: stand-alone-dfs-namespace, applies: {cluster.shared_volumes: false, not: {workload.topology: scale-out-file-server}}}
+      - {uses: stand-alone-dfs-namespace, applies: {cluster.shared_volumes: false, not: {workload.topology: scale-out-file-server}},
+         examples: {holds: [{cluster: {shared_volumes: false}, workload: {topology: single-copy-cluster}}], not-applicable: [{workload: {topology: single-copy-cluster}, cluster: {shared_volumes: true}}, {cluster: {shared_volumes: false}, workload: {topology: scale-out-file-server}}]}}
       - uses: domain-based-dfs-namespace
         caps: not-as-asked
         failed: A failover cluster is no supported way to keep a domain-based namespace available.
         fix: Use several namespace servers, or a stand-alone namespace.
 
   - of: azure-file-sync.general-use
+    example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: azure-file-sync
         applies: {cluster.storage_spaces_direct: false}
         provided: "it is a file server for general use, with the agent on every node"
+        examples:
+          holds: [{cluster: {storage_spaces_direct: false}}]
       - id: scale-out
         uses: azure-file-sync
         applies: {any: [{workload.topology: scale-out-file-server}, {cluster.shared_volumes: true}, {uses: refs}]}
         caps: not-supported
         failed: Azure File Sync works neither on a Scale-Out File Server, Cluster Shared Volumes nor ReFS.
         fix: Use a file server for general use, on cluster disks with NTFS.
+        examples:
+          fails:
+            - {cluster: {shared_volumes: true}}
+            - {workload: {topology: scale-out-file-server}, cluster: {shared_volumes: false}}
+            - {workload: {topology: single-copy-cluster}, cluster: {shared_volumes: false}, uses: {refs: true}}

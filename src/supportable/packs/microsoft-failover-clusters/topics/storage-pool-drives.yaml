@@ -1,6 +1,7 @@
 # The drives that Storage Spaces Direct pools.
 parts:
   - of: storage-spaces-direct.no-raid-or-san
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - {uses: nvme-drives}
       - {uses: solid-state-drives}
@@ -17,10 +18,23 @@ parts:
         caps: not-supported
         failed: The drives of Storage Spaces Direct are behind a RAID controller that does not pass them through.
         fix: Use a host bus adapter, or a controller in pass-through mode.
+        examples:
+          fails:
+            - {nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: true}, {virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: false, os: {release: windows-2000}}]}
+          not-applicable:
+            - {nodes: [{os: {release: "windows-nt-4.0"}, virtual: true}]}
+            - {nodes: [{virtual: false, os: {release: rhel-5}}]}
       - id: raid-pass-through
         uses: [raid-controller, controller-pass-through]
         applies: {some: {nodes: {nodes.os.release: {family: windows}}}}
         provided: the controller passes SAS drives through
+        examples:
+          holds:
+            - {nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}
+            - {nodes: [{os: {release: windows-2000}}]}
       - id: sata-behind-raid
         uses: [raid-controller, controller-pass-through, sata-drives]
         unless_uses: sas-drives
@@ -33,26 +47,45 @@ parts:
         fix: Use SATA, SAS or NVMe.
 
   - of: storage-spaces-direct.drives
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - uses: shared-drive-enclosures
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
         caps: not-supported
         failed: The drives of Storage Spaces Direct are shared between servers.
         fix: Pool drives that are attached to one server each.
+        examples:
+          fails:
+            - {nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: true}, {virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: false, os: {release: windows-2000}}]}
+          not-applicable:
+            - {nodes: [{os: {release: "windows-nt-4.0"}, virtual: true}]}
+            - {nodes: [{virtual: false, os: {release: rhel-5}}]}
       - uses: multipath-io
         unless_uses: [san, iscsi, fibre-channel]
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
         caps: not-supported
         failed: The drives of Storage Spaces Direct are reached by several paths.
         fix: Pool drives that are attached to one server each, by one path.
+        examples:
+          fails:
+            - {nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: true}, {virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: false, os: {release: windows-2000}}]}
+          not-applicable:
+            - {nodes: [{os: {release: "windows-nt-4.0"}, virtual: true}]}
+            - {nodes: [{virtual: false, os: {release: rhel-5}}]}
 
   - of: storage-spaces-direct.boot
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - {uses: mirrored-boot-drive}
       - {uses: satadom-boot-drive}
       - {uses: boot-from-san, provided: Windows Server supports that boot device}
 
   - of: storage-spaces-direct.power-loss-protection
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - {uses: power-loss-protection}
       - uses: consumer-ssds
@@ -61,6 +94,7 @@ parts:
         fix: Use drives that are made for servers.
 
   - of: storage-spaces-direct.fewest-drives
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - {uses: cache-drives, provided: each server has two cache drives and four for capacity}
       - {uses: no-cache-drives, unless_uses: hard-disks, provided: all drives are SSD or NVMe}
@@ -69,11 +103,17 @@ parts:
         caps: not-as-asked
         failed: A cache drive is smaller than 32 GB.
         fix: Use larger ones.
+        examples:
+          holds: [{uses: {cache-drive-size-gb: 32}}, {uses: {cache-drive-size-gb: 33}}]
+          fails: [{uses: {cache-drive-size-gb: 0}}]
       - uses: cache-drives-per-node
         requires: {uses.cache-drives-per-node: {at_least: 2}}
         caps: not-as-asked
         failed: A server has fewer than two cache drives.
         fix: Give each server at least two.
+        examples:
+          holds: [{uses: {cache-drives-per-node: 2}}, {uses: {cache-drives-per-node: 3}}]
+          fails: [{uses: {cache-drives-per-node: 0}}]
       - uses: capacity-drives-per-node
         requires:
           any:
@@ -86,8 +126,21 @@ parts:
         caps: not-as-asked
         failed: "A server has too few capacity drives: {uses.capacity-drives-per-node}."
         fix: Give each server at least four; two are enough in virtual machines, and in Azure Local without a cache.
+        examples:
+          holds:
+            - {uses: {capacity-drives-per-node: 2}, nodes: [{virtual: true}]}
+            - {uses: {capacity-drives-per-node: 4}, nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {uses: {capacity-drives-per-node: 5}, nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {uses: {capacity-drives-per-node: 3}, nodes: [{virtual: true}]}
+            - {uses: {capacity-drives-per-node: 2}, nodes: [{virtual: false, os: {release: azure-local}}]}
+          fails:
+            - {uses: {capacity-drives-per-node: 0}}
+            - {uses: {capacity-drives-per-node: 2}, nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {uses: {capacity-drives-per-node: 2}, nodes: [{virtual: true, os: {release: "windows-nt-4.0"}}, {virtual: false}]}
+            - {uses: {capacity-drives-per-node: 2, cache-drives: true}, nodes: [{virtual: false, os: {release: azure-local}}]}
 
   - of: storage-spaces-direct.capacity
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - uses: node-capacity-gb
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
@@ -95,12 +148,28 @@ parts:
         caps: not-supported
         failed: Storage Spaces Direct takes at most 400 TB a server.
         fix: Spread the data over more servers or clusters.
+        examples:
+          holds:
+            - {uses: {node-capacity-gb: 0}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {node-capacity-gb: 0}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {uses: {node-capacity-gb: 0}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {node-capacity-gb: 409600}, nodes: [{os: {release: windows-server-2019}}]}
+          fails: [{uses: {node-capacity-gb: 409601}, nodes: [{os: {release: windows-server-2019}}]}]
+          not-applicable: [{uses: {node-capacity-gb: 0}, nodes: [{os: {release: windows-server-2016}}]}]
       - uses: pool-capacity-gb
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         requires: {uses.pool-capacity-gb: {at_most: 4194304}}
         caps: not-supported
         failed: Storage Spaces Direct takes at most 4 PB a pool.
         fix: Spread the data over more clusters.
+        examples:
+          holds:
+            - {uses: {pool-capacity-gb: 0}, nodes: [{os: {release: windows-server-2019}}]}
+            - {uses: {pool-capacity-gb: 0}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {uses: {pool-capacity-gb: 0}, nodes: [{os: {release: windows-server-2022}}]}
+            - {uses: {pool-capacity-gb: 4194304}, nodes: [{os: {release: windows-server-2019}}]}
+          fails: [{uses: {pool-capacity-gb: 4194305}, nodes: [{os: {release: windows-server-2019}}]}]
+          not-applicable: [{uses: {pool-capacity-gb: 0}, nodes: [{os: {release: windows-server-2016}}]}]
       - id: node-capacity-of-2016
         uses: node-capacity-gb
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
@@ -108,6 +177,12 @@ parts:
         caps: not-supported
         failed: On Windows Server 2016 Storage Spaces Direct takes at most 100 TB a server.
         fix: Upgrade the nodes, or spread the data over more servers.
+        examples:
+          holds:
+            - {uses: {node-capacity-gb: 0}, nodes: [{os: {release: windows-server-2016}}]}
+            - {uses: {node-capacity-gb: 0}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+            - {uses: {node-capacity-gb: 102400}, nodes: [{os: {release: windows-server-2016}}]}
+          fails: [{uses: {node-capacity-gb: 102401}, nodes: [{os: {release: windows-server-2016}}]}]
       - id: pool-capacity-of-2016
         uses: pool-capacity-gb
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
@@ -115,8 +190,15 @@ parts:
         caps: not-supported
         failed: On Windows Server 2016 Storage Spaces Direct takes at most 1 PB a pool.
         fix: Upgrade the nodes, or spread the data over more clusters.
+        examples:
+          holds:
+            - {uses: {pool-capacity-gb: 0}, nodes: [{os: {release: windows-server-2016}}]}
+            - {uses: {pool-capacity-gb: 0}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2016}}]}
+            - {uses: {pool-capacity-gb: 1048576}, nodes: [{os: {release: windows-server-2016}}]}
+          fails: [{uses: {pool-capacity-gb: 1048577}, nodes: [{os: {release: windows-server-2016}}]}]
 
   - of: drive-symmetry.types-and-numbers
+    example: {cluster: {service: mscs, storage_spaces_direct: true}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: identical-drives}
       - {id: while-changing, uses: [different-drive-counts, changing-drives], provided: "it lasts only while drives fail, are added or are removed"}
@@ -131,32 +213,53 @@ parts:
         fix: Give every server the same types.
 
   - of: drive-symmetry.models-and-sizes
+    example: {cluster: {service: mscs, storage_spaces_direct: true}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: different-drive-models, provided: every server has the same number of each type of drive}
 
   - of: drive-symmetry.not-hard-disks-alone
+    example: {cluster: {service: mscs, storage_spaces_direct: true}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: hard-disks
         applies: {any: [{uses: cache-drives}, {uses: solid-state-drives}, {uses: nvme-drives}]}
         provided: each server has two cache drives and four for capacity
+        examples:
+          holds: [{uses: {cache-drives: true}}, {uses: {solid-state-drives: true}}, {uses: {nvme-drives: true}}]
       - uses: hard-disks-only
         unless_uses: [cache-drives, solid-state-drives, nvme-drives]
         applies: {some: {nodes: {nodes.virtual: false}}}
         caps: not-supported
         failed: Storage Spaces Direct has hard disks and no cache.
         fix: Add two SSD or NVMe drives to each server.
+        examples:
+          fails: [{nodes: [{virtual: false}]}, {nodes: [{virtual: true}, {virtual: false}]}]
 
   - of: storage-architectures.pool-beside-san
+    example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - uses: san
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
         provided: the disks of the SAN stay out of the pool
+        examples:
+          holds:
+            - {nodes: [{os: {release: windows-server-2022}}]}
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {nodes: [{os: {release: windows-server-2025}}]}
+          not-applicable: [{nodes: [{os: {release: windows-server-2019}}]}]
       - id: san-before-2022
         uses: san
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {at_most: windows-server-2019}}}}
         caps: not-supported
         failed: Before Windows Server 2022 a cluster cannot combine Storage Spaces Direct with a SAN.
         fix: Use one of the two, or upgrade the nodes.
+        examples:
+          fails:
+            - {nodes: [{virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: true}, {virtual: false, os: {release: "windows-nt-4.0"}}]}
+            - {nodes: [{virtual: false, os: {release: windows-server-2019}}]}
+          not-applicable:
+            - {nodes: [{os: {release: "windows-nt-4.0"}, virtual: true}]}
+            - {nodes: [{virtual: false, os: {release: windows-server-2022}}]}
       - uses: refs-on-san
         caps: not-as-asked
         failed: Beside Storage Spaces Direct the shared volumes of a SAN need NTFS.

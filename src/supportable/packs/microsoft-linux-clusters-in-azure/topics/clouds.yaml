@@ -1,6 +1,7 @@
 # The databases of SAP in Azure.
 parts:
   - of: azure-sap-scenarios.one-instance-of-any-database
+    example: {workload: {product: sap-hana}, nodes: [{cloud: azure}]}
     rules:
       - uses: several-sap-database-instances
         caps: not-supported

@@ -2,50 +2,79 @@
 # Web edition is left open where the cells differ between revisions of the page.
 parts:
   - of: sql-server-2022-features.enterprise
+    example: {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2008}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2008-r2}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: "5.5"}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2003-r2}}]}
     rules:
       - {uses: asynchronous-mirroring, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition."}
+        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition.",
+         examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: peer-to-peer-replication, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition."}
+        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition.",
+         examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: online-index-rebuilds, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition."}
+        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition.",
+         examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: online-restores, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has online restores.", fix: "Use Enterprise edition."}
+        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has online restores.", fix: "Use Enterprise edition.",
+         examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: automatic-tuning, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has automatic tuning.", fix: "Use Enterprise edition."}
+        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has automatic tuning.", fix: "Use Enterprise edition.",
+         examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: resource-governor, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has Resource Governor.", fix: "Use Enterprise edition."}
+        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has Resource Governor.", fix: "Use Enterprise edition.",
+         examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
 
   - of: sql-server-2022-features.standard
+    example: {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
       - {uses: tde, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no transparent data encryption.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no transparent data encryption.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: log-shipping, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no log shipping.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no log shipping.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: database-mirroring, unless_uses: mirroring-witness, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no database mirroring, except as the witness.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no database mirroring, except as the witness.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: sql-replication, unless_uses: replication-subscriber, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: merge-replication, unless_uses: replication-subscriber, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: backup-compression, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no backup compression.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no backup compression.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: backup-encryption, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no backup encryption.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no backup encryption.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: sql-server-agent, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no SQL Server Agent.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no SQL Server Agent.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: cdc, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no change data capture.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no change data capture.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: database-mail, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no Database Mail.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no Database Mail.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: buffer-pool-extension, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2022 has no buffer pool extension.", fix: "Use Standard or Enterprise edition."}
+        caps: not-supported, failed: "Express edition of SQL Server 2022 has no buffer pool extension.", fix: "Use Standard or Enterprise edition.",
+         examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {id: mirroring-witness, uses: [mirroring-witness, database-mirroring], provided: Express is the witness only}
       - {uses: replication-subscriber, provided: the publisher has Standard or Enterprise edition}
       - {id: transactional-subscriber, uses: [sql-replication, replication-subscriber]}
       - {id: merge-subscriber, uses: [merge-replication, replication-subscriber]}
 
   - of: sql-server-2022-features.express
+    example: {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
       - {uses: table-partitioning}
       - {uses: data-compression}
@@ -62,23 +91,35 @@ parts:
       - {uses: database-auditing}
 
   - of: sql-server-2022-features.limits
+    example: {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
       - {uses: database-size-gb, applies: {workload.edition: express}, requires: {uses.database-size-gb: {at_most: 10}},
-        caps: not-supported, failed: "A database of SQL Server 2022 Express holds at most 10 GB.", fix: "Use Standard edition."}
+        caps: not-supported, failed: "A database of SQL Server 2022 Express holds at most 10 GB.", fix: "Use Standard edition.",
+         examples: {holds: [{uses: {database-size-gb: 0}, workload: {edition: express}}, {uses: {database-size-gb: 10}, workload: {edition: express}}], fails: [{uses: {database-size-gb: 11}, workload: {edition: express}}]}}
       # A larger machine is supported, though the instance does not use all of it.
       - {uses: cores}
-      - {id: spare-cores-of-standard, uses: cores, applies: {workload.edition: standard, uses.cores: {above: 24}}, provided: "you accept that an instance uses at most 24 cores"}
+      - {id: spare-cores-of-standard, uses: cores, applies: {workload.edition: standard, uses.cores: {above: 24}}, provided: "you accept that an instance uses at most 24 cores",
+         examples: {holds: [{uses: {cores: 25}, workload: {edition: standard}}], not-applicable: [{uses: {cores: 25}, workload: {edition: enterprise}}, {workload: {edition: standard}, uses: {cores: 0}}, {workload: {edition: standard}, uses: {cores: 24}}]}}
       - {id: cores-used-by-standard, uses: cores-used, applies: {workload.edition: standard}, requires: {uses.cores-used: {at_most: 24}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Standard uses at most 24 cores.", fix: "Use a higher edition."}
-      - {id: spare-cores-of-express, uses: cores, applies: {workload.edition: express, uses.cores: {above: 4}}, provided: "you accept that an instance uses at most 4 cores"}
+        caps: not-supported, failed: "An instance of SQL Server 2022 Standard uses at most 24 cores.", fix: "Use a higher edition.",
+         examples: {holds: [{uses: {cores-used: 0}, workload: {edition: standard}}, {uses: {cores-used: 24}, workload: {edition: standard}}], fails: [{uses: {cores-used: 25}, workload: {edition: standard}}]}}
+      - {id: spare-cores-of-express, uses: cores, applies: {workload.edition: express, uses.cores: {above: 4}}, provided: "you accept that an instance uses at most 4 cores",
+         examples: {holds: [{uses: {cores: 5}, workload: {edition: express}}], not-applicable: [{uses: {cores: 5}, workload: {edition: standard}}, {workload: {edition: express}, uses: {cores: 0}}, {workload: {edition: express}, uses: {cores: 4}}]}}
       - {id: cores-used-by-express, uses: cores-used, applies: {workload.edition: express}, requires: {uses.cores-used: {at_most: 4}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Express uses at most 4 cores.", fix: "Use a higher edition."}
-      - {uses: cores-used, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}, provided: it is licensed by cores}
+        caps: not-supported, failed: "An instance of SQL Server 2022 Express uses at most 4 cores.", fix: "Use a higher edition.",
+         examples: {holds: [{uses: {cores-used: 0}, workload: {edition: express}}, {uses: {cores-used: 4}, workload: {edition: express}}], fails: [{uses: {cores-used: 5}, workload: {edition: express}}]}}
+      - {uses: cores-used, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}, provided: it is licensed by cores,
+         examples: {holds: [{uses: {cores-used: 0}, workload: {edition: enterprise}}, {workload: {edition: developer}, uses: {cores-used: 0}}, {workload: {edition: enterprise-evaluation}, uses: {cores-used: 0}}]}}
       - {uses: memory-gb}
-      - {id: spare-memory-gb-of-standard, uses: memory-gb, applies: {workload.edition: standard, uses.memory-gb: {above: 128}}, provided: "you accept that an instance uses at most 128 GB for its buffer pool"}
+      - {id: spare-memory-gb-of-standard, uses: memory-gb, applies: {workload.edition: standard, uses.memory-gb: {above: 128}}, provided: "you accept that an instance uses at most 128 GB for its buffer pool",
+         examples: {holds: [{uses: {memory-gb: 129}, workload: {edition: standard}}], not-applicable: [{uses: {memory-gb: 129}, workload: {edition: enterprise}}, {workload: {edition: standard}, uses: {memory-gb: 0}}, {workload: {edition: standard}, uses: {memory-gb: 128}}]}}
       - {id: memory-used-gb-by-standard, uses: memory-used-gb, applies: {workload.edition: standard}, requires: {uses.memory-used-gb: {at_most: 128}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Standard uses at most 128 GB for its buffer pool.", fix: "Use a higher edition."}
-      - {id: spare-memory-gb-of-express, uses: memory-gb, applies: {workload.edition: express, uses.memory-gb: {above: 1}}, provided: "you accept that an instance uses at most 1,410 MB for its buffer pool"}
+        caps: not-supported, failed: "An instance of SQL Server 2022 Standard uses at most 128 GB for its buffer pool.", fix: "Use a higher edition.",
+         examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: standard}}, {uses: {memory-used-gb: 128}, workload: {edition: standard}}], fails: [{uses: {memory-used-gb: 129}, workload: {edition: standard}}]}}
+      - {id: spare-memory-gb-of-express, uses: memory-gb, applies: {workload.edition: express, uses.memory-gb: {above: 1}}, provided: "you accept that an instance uses at most 1,410 MB for its buffer pool",
+         examples: {holds: [{uses: {memory-gb: 2}, workload: {edition: express}}], not-applicable: [{uses: {memory-gb: 2}, workload: {edition: standard}}, {workload: {edition: express}, uses: {memory-gb: 0}}, {workload: {edition: express}, uses: {memory-gb: 1}}]}}
       - {id: memory-used-gb-by-express, uses: memory-used-gb, applies: {workload.edition: express}, requires: {uses.memory-used-gb: {at_most: 1}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Express uses at most 1,410 MB for its buffer pool.", fix: "Use a higher edition."}
-      - {uses: memory-used-gb, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}}
+        caps: not-supported, failed: "An instance of SQL Server 2022 Express uses at most 1,410 MB for its buffer pool.", fix: "Use a higher edition.",
+         examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: express}}, {uses: {memory-used-gb: 1}, workload: {edition: express}}], fails: [{uses: {memory-used-gb: 2}, workload: {edition: express}}]}}
+      - {uses: memory-used-gb, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]},
+         examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: enterprise}}, {workload: {edition: developer}, uses: {memory-used-gb: 0}}, {workload: {edition: enterprise-evaluation}, uses: {memory-used-gb: 0}}]}}

@@ -1,6 +1,7 @@
 # The databases of an availability group, and what its secondary replicas are used for.
 parts:
   - of: availability-groups-prerequisites.databases
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: simple-recovery
         caps: not-supported
@@ -33,38 +34,65 @@ parts:
         fix: Add replicas to its group, or use a distributed availability group.
 
   - of: availability-groups-prerequisites.several-groups
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - {uses: several-availability-groups, provided: the servers carry the load (ten groups were tested)}
       - uses: older-compatibility-level
 
   - of: availability-groups-prerequisites.layout
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: same-file-paths
       - {uses: different-file-paths, provided: you restore the secondaries WITH MOVE}
       - {uses: different-hardware, provided: each replica can carry the workload}
 
   - of: availability-groups-transactions.from-2016
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - uses: distributed-transactions
         requires: {workload.release: {at_least: sql-server-2016}}
         caps: not-supported
         failed: Before SQL Server 2016 availability groups do not support distributed transactions.
         fix: Use SQL Server 2016 SP2 or later, or a failover cluster instance.
+        examples:
+          holds: [{workload: {release: sql-server-2016}}, {workload: {release: sql-server-2017}}]
+          fails: [{workload: {release: "5.5"}}, {workload: {release: sql-server-2014}}]
       - id: dtc-support
         uses: distributed-transactions
         applies: {workload.release: {at_least: sql-server-2016}}
         provided: the group has DTC_SUPPORT = PER_DB
+        examples:
+          holds: [{workload: {release: sql-server-2016}}, {workload: {release: sql-server-2017}}]
+          not-applicable: [{workload: {release: sql-server-2014}}]
       - uses: cross-database-transactions
         requires: {any: [{workload.release: {at_least: sql-server-2017}}, {workload.release: sql-server-2016, workload.service_pack: {at_least: 2}}]}
         caps: not-supported
         failed: Before SQL Server 2016 SP2 availability groups do not support cross-database transactions in one instance.
         fix: Use SQL Server 2016 SP2 or later, or a failover cluster instance.
+        examples:
+          holds:
+            - {workload: {release: sql-server-2016, service_pack: 2}}
+            - {workload: {release: sql-server-2017}}
+            - {workload: {release: sql-server-2019}}
+            - {workload: {release: sql-server-2016, service_pack: 3}}
+          fails: [{workload: {release: "5.5"}}, {workload: {release: sql-server-2016, service_pack: 0}}]
 
   - of: availability-groups-distribution.database
+    example: {workload: {product: sql-server, release: sql-server-2017, topology: availability-group}, cluster: {service: mscs}}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2019, topology: availability-group}, cluster: {service: mscs}}
+      not-applicable:
+        - {workload: {release: sql-server-2017, topology: availability-group, product: exchange-server}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, release: sql-server-2016, topology: availability-group}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, release: sql-server-2017, topology: single-copy-cluster}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, release: sql-server-2017, topology: availability-group}, cluster: {service: veritas-cluster-server}}
     rules:
       - {uses: distribution-database-in-group, provided: "it is a new one on Enterprise edition of 2017 CU6 or later, apart from the publisher"}
 
   - of: availability-groups-interoperability.features
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - uses: cdc
       - uses: change-tracking
@@ -78,36 +106,77 @@ parts:
       - uses: service-broker
 
   - of: basic-availability-groups.idle-secondary
+    example: {workload: {product: sql-server, release: sql-server-2016, topology: availability-group}}
+    examples:
+      holds: [{workload: {product: sql-server, release: sql-server-2017, topology: availability-group}}]
+      not-applicable:
+        - {workload: {release: sql-server-2016, topology: availability-group, product: exchange-server}}
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}}
+        - {workload: {product: sql-server, release: sql-server-2014, topology: availability-group}}
+        - {workload: {product: sql-server, release: sql-server-2016, topology: single-copy-cluster}}
     rules:
       - uses: readable-secondary
         requires: {workload.edition: [enterprise, developer, enterprise-evaluation]}
         caps: not-supported
         failed: Reading or checking a secondary replica needs Enterprise edition.
         fix: Do this on the primary replica, or use Enterprise edition.
+        examples:
+          holds:
+            - {workload: {edition: enterprise}}
+            - {workload: {edition: developer}}
+            - {workload: {edition: enterprise-evaluation}}
+          fails: [{workload: {edition: standard}}]
       - uses: secondary-backups
         requires: {workload.edition: [enterprise, developer, enterprise-evaluation]}
         caps: not-supported
         failed: Backups on a secondary replica need Enterprise edition.
         fix: Take them on the primary replica, or use Enterprise edition.
+        examples:
+          holds:
+            - {workload: {edition: enterprise}}
+            - {workload: {edition: developer}}
+            - {workload: {edition: enterprise-evaluation}}
+          fails: [{workload: {edition: standard}}]
       - uses: secondary-differential-backups
         requires: {workload.edition: [enterprise, developer, enterprise-evaluation]}
         caps: not-supported
         failed: Backups on a secondary replica need Enterprise edition.
         fix: Take them on the primary replica, or use Enterprise edition.
+        examples:
+          holds:
+            - {workload: {edition: enterprise}}
+            - {workload: {edition: developer}}
+            - {workload: {edition: enterprise-evaluation}}
+          fails: [{workload: {edition: standard}}]
 
   - of: availability-groups-backups.kinds
+    example: {workload: {product: sql-server, topology: availability-group}}
+    examples:
+      not-applicable:
+        - {workload: {topology: availability-group, product: exchange-server}}
+        - {workload: {product: sql-server, topology: single-copy-cluster}}
     rules:
-      - {uses: secondary-backups, applies: {workload.release: {at_most: sql-server-2022}}, provided: they are log or copy-only backups}
-      - {id: all-kinds, uses: secondary-backups, applies: {workload.release: {at_least: sql-server-2025}}}
+      - {uses: secondary-backups, applies: {workload.release: {at_most: sql-server-2022}}, provided: they are log or copy-only backups,
+         examples: {holds: [{workload: {release: sql-server-2005}}, {workload: {release: sql-server-2022}}], not-applicable: [{workload: {release: sql-server-2025}}]}}
+      - {id: all-kinds, uses: secondary-backups, applies: {workload.release: {at_least: sql-server-2025}},
+         examples: {holds: [{workload: {release: sql-server-2025}}], not-applicable: [{workload: {release: sql-server-2005}}, {workload: {release: sql-server-2022}}]}}
       - uses: secondary-differential-backups
         requires: {workload.release: {at_least: sql-server-2025}}
         caps: not-supported
         failed: Before SQL Server 2025 a secondary replica takes no differential backups.
         fix: Take them on the primary replica.
+        examples:
+          holds: [{workload: {release: sql-server-2025}}]
+          fails:
+            - {workload: {release: "5.5"}}
+            - {workload: {release: sql-server-2005}}
+            - {workload: {release: sql-server-2022}}
 
   - of: availability-groups-overview.one-writable-copy
+    example: {workload: {product: sql-server, topology: availability-group}}
     rules:
-      - {uses: readable-secondary, applies: {workload.release: {at_most: sql-server-2014}}}
+      - {uses: readable-secondary, applies: {workload.release: {at_most: sql-server-2014}},
+         examples: {holds: [{workload: {release: sql-server-2005}}, {workload: {release: sql-server-2014}}], not-applicable: [{workload: {release: sql-server-2016}}]}}
       - uses: writable-secondary
         caps: not-supported
         failed: Only the primary replica of an availability group can be written to.

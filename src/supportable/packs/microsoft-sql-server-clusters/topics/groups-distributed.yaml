@@ -1,6 +1,7 @@
 # Distributed and contained availability groups, and groups across Windows and Linux.
 parts:
   - of: distributed-availability-groups.may-differ
+    example: {workload: {product: sql-server, topology: availability-group, distributed_availability_group: true}}
     rules:
       - uses: group-across-clusters
       - uses: groups-in-different-domains
@@ -9,11 +10,19 @@ parts:
       - uses: other-replicas-windows
         applies: {uses.other-replicas-windows: {at_least: windows-server-2012}}
         provided: the other group's Windows is supported under its SQL Server, too
+        examples:
+          holds:
+            - {uses: {other-replicas-windows: windows-server-2012}}
+            - {uses: {other-replicas-windows: windows-server-2012-r2}}
+          not-applicable: [{uses: {other-replicas-windows: windows-server-2008-r2}}]
       - uses: distributed-group-replicas
         requires: {uses.distributed-group-replicas: {at_most: 18}}
         caps: requirement-not-met
         failed: The distributed availability group has {uses.distributed-group-replicas} replicas; each of its two groups may have nine.
         fix: Keep to nine replicas in each group.
+        examples:
+          holds: [{uses: {distributed-group-replicas: 0}}, {uses: {distributed-group-replicas: 18}}]
+          fails: [{uses: {distributed-group-replicas: 19}}]
       - {uses: different-sql-releases, provided: "the writable primary has the older release, for a migration"}
       - {id: migration, uses: primary-group-release, provided: "the writable primary has the older release, for a migration"}
       - uses: primary-group-release
@@ -27,16 +36,43 @@ parts:
         caps: requirement-not-met
         failed: The second group of the distributed availability group has an older release than the writable one.
         fix: Upgrade the second group first.
+        examples:
+          holds:
+            - {uses: {primary-group-release: "5.5"}, workload: {release: sql-server-2025}}
+            - {uses: {primary-group-release: sql-server-2005}, workload: {release: "5.5"}}
+            - {uses: {primary-group-release: sql-server-2016}, workload: {release: "5.5"}}
+            - {uses: {primary-group-release: sql-server-2017}, workload: {release: sql-server-2017}}
+            - {uses: {primary-group-release: sql-server-2017}, workload: {release: sql-server-2019}}
+            - {uses: {primary-group-release: sql-server-2019}, workload: {release: sql-server-2019}}
+            - {uses: {primary-group-release: sql-server-2019}, workload: {release: sql-server-2022}}
+            - {uses: {primary-group-release: sql-server-2022}, workload: {release: sql-server-2022}}
+          fails:
+            - {uses: {primary-group-release: "5.5"}, workload: {release: "5.5"}}
+            - {uses: {primary-group-release: sql-server-2017}, workload: {release: "5.5"}}
+            - {uses: {primary-group-release: "5.5"}, workload: {release: sql-server-2017}}
+            - {uses: {primary-group-release: sql-server-2017}, workload: {release: sql-server-2016}}
+            - {uses: {primary-group-release: "5.5"}, workload: {release: sql-server-2019}}
+            - {uses: {primary-group-release: sql-server-2019}, workload: {release: "5.5"}}
+            - {uses: {primary-group-release: sql-server-2019}, workload: {release: sql-server-2017}}
+            - {uses: {primary-group-release: "5.5"}, workload: {release: sql-server-2022}}
+            - {uses: {primary-group-release: sql-server-2022}, workload: {release: "5.5"}}
+            - {uses: {primary-group-release: sql-server-2022}, workload: {release: sql-server-2005}}
+            - {uses: {primary-group-release: sql-server-2022}, workload: {release: sql-server-2019}}
 
   - of: distributed-availability-groups.from-2016
+    example: {workload: {product: sql-server, topology: availability-group, distributed_availability_group: true}}
     rules:
       - uses: primary-group-release
         requires: {uses.primary-group-release: {at_least: sql-server-2016}}
         caps: not-supported
         failed: "{uses.primary-group-release} cannot take part in a distributed availability group."
         fix: Upgrade that group first, or use log shipping.
+        examples:
+          holds: [{uses: {primary-group-release: sql-server-2016}}, {uses: {primary-group-release: sql-server-2017}}]
+          fails: [{uses: {primary-group-release: "5.5"}}, {uses: {primary-group-release: sql-server-2014}}]
 
   - of: distributed-availability-groups.by-hand
+    example: {workload: {product: sql-server, topology: availability-group, distributed_availability_group: true}}
     rules:
       - uses: automatic-failover
         caps: not-supported
@@ -48,6 +84,7 @@ parts:
         fix: Give each of the two groups a listener.
 
   - of: sql-linux-groups-overview.with-windows
+    example: {workload: {product: sql-server, topology: availability-group}}
     rules:
       - uses: windows-and-linux-replicas
         applies: {cluster.service: {is_not: dxenterprise}}
@@ -55,11 +92,25 @@ parts:
         caps: not-supported
         failed: One cluster cannot have replicas on both Windows and Linux.
         fix: Use a distributed availability group, or one without a cluster; neither fails over automatically.
+        examples:
+          holds:
+            - {cluster: {service: mscs}, workload: {distributed_availability_group: true}}
+            - {cluster: {service: none}, workload: {distributed_availability_group: false}}
+          fails: [{cluster: {service: mscs}, workload: {distributed_availability_group: false}}]
       - uses: other-replicas-windows
         applies: {cluster.service: none, uses.other-replicas-windows: {at_least: windows-server-2019}}
         provided: you fail over by hand, and this Windows is supported under your SQL Server
+        examples:
+          holds:
+            - {uses: {other-replicas-windows: windows-server-2019}, cluster: {service: none}}
+            - {cluster: {service: none}, uses: {other-replicas-windows: windows-server-2022}}
+          not-applicable:
+            - {uses: {other-replicas-windows: windows-server-2019}, cluster: {service: mscs}}
+            - {cluster: {service: none}, uses: {other-replicas-windows: "windows-nt-4.0"}}
+            - {cluster: {service: none}, uses: {other-replicas-windows: windows-server-2016}}
 
   - of: contained-availability-groups.features
+    example: {workload: {product: sql-server, topology: availability-group, contained_availability_group: true}}
     rules:
       - uses: contained-system-databases
       - {uses: log-shipping, unless_uses: log-shipping-target, provided: the contained group is the source of the log shipping}

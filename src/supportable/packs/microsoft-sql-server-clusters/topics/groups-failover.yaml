@@ -1,6 +1,7 @@
 # Failover, endpoints, accounts and listeners of availability groups, and where their replicas run.
 parts:
   - of: availability-groups-overview.failover
+    example: {workload: {product: sql-server, topology: availability-group}}
     rules:
       - {uses: automatic-failover, provided: both partners of the failover commit synchronously}
       - uses: automatic-failover-to-asynchronous
@@ -9,6 +10,7 @@ parts:
         fix: Set both partners of the failover to synchronous commit.
 
   - of: read-scale-availability-groups.no-automatic-failover
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: none}}
     rules:
       - uses: automatic-failover
         caps: not-supported
@@ -16,6 +18,7 @@ parts:
         fix: Put it on a Windows failover cluster or Pacemaker, or fail over by hand.
 
   - of: availability-groups-prerequisites.instances-by-hand
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - {uses: replica-on-fci, provided: the replica on the instance is failed over by hand}
       - id: automatic-failover
@@ -29,14 +32,17 @@ parts:
         fix: Put that replica on a node that is no possible owner of the instance.
 
   - of: availability-groups-prerequisites.not-by-cluster-manager
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
-      - {uses: failover-by-transact-sql, applies: {cluster.service: mscs}}
+      - {uses: failover-by-transact-sql, applies: {cluster.service: mscs},
+         examples: {holds: [{}]}}
       - uses: group-in-cluster-manager
         caps: requirement-not-met
         failed: The availability group is handled in Failover Cluster Manager.
         fix: Fail it over and change it by Transact-SQL or in Management Studio.
 
   - of: sql-linux-pacemaker-groups.failover
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: pacemaker}}
     rules:
       - uses: failover-by-pacemaker-tools
       - uses: failover-by-transact-sql
@@ -45,6 +51,20 @@ parts:
         fix: Move it with `pcs` or `crm`.
 
   - of: availability-groups-prerequisites.one-cluster
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
+    examples:
+      holds:
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}, cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2012-r2}}]}
+        - {workload: {product: sql-server, topology: availability-group, release: sql-server-2017}, cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, workload: {product: exchange-server}}
+        - {workload: {product: sql-server, release: sql-server-2016, topology: single-copy-cluster}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}, cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, topology: availability-group, release: "5.5"}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2008-r2}}]}
+        - {workload: {product: sql-server, topology: availability-group, release: sql-server-2014}, cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, topology: availability-group}, cluster: {service: veritas-cluster-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: replicas-on-one-node
         caps: not-supported
@@ -55,8 +75,17 @@ parts:
         caps: not-supported
         failed: An availability group spans two clusters only while it is migrated.
         fix: Make a group in each cluster, and join them as a distributed availability group.
+        examples:
+          holds: [{workload: {distributed_availability_group: true}}]
+          fails: [{workload: {distributed_availability_group: false}}]
 
   - of: sql-linux-availability-groups.configuration-only-replica
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: pacemaker}}
+    examples:
+      not-applicable:
+        - {cluster: {service: pacemaker}, workload: {topology: availability-group, product: exchange-server}}
+        - {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, topology: single-copy-cluster}, cluster: {service: pacemaker}}
     rules:
       - uses: configuration-only-on-express
       - uses: several-configuration-only-replicas
@@ -69,6 +98,7 @@ parts:
         fix: Fail over to a replica that holds the databases.
 
   - of: availability-groups-prerequisites.alike
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: same-service-account
       - {uses: different-service-accounts, unless_uses: listener-kerberos, provided: the listener needs no Kerberos}
@@ -76,6 +106,8 @@ parts:
         unless_uses: different-service-accounts
         applies: {cluster.workgroup: false}
         provided: all instances have one service account and the listener has an SPN
+        examples:
+          holds: [{cluster: {workgroup: false}}]
       - id: kerberos-with-different-accounts
         uses: [listener-kerberos, different-service-accounts]
         caps: not-supported
@@ -83,6 +115,7 @@ parts:
         fix: Run them under one domain account, and register the SPN of the listener on it.
 
   - of: availability-groups-prerequisites.names-and-endpoints
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - {uses: built-in-service-account, unless_uses: endpoints-without-certificates, provided: the endpoints use certificates}
       - id: certificates
@@ -103,8 +136,12 @@ parts:
         caps: not-supported
         failed: The name of the availability group has {uses.group-name-characters} characters; it may have 128.
         fix: Choose a shorter name.
+        examples:
+          holds: [{uses: {group-name-characters: 0}}, {uses: {group-name-characters: 128}}]
+          fails: [{uses: {group-name-characters: 129}}]
 
   - of: domain-independent-availability-groups.no-kerberos
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs, workgroup: true}}
     rules:
       - uses: listener-kerberos
         caps: not-supported
@@ -116,14 +153,17 @@ parts:
         fix: Use certificates, or join the nodes to a domain.
 
   - of: availability-groups-listeners.several
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: several-listeners, provided: the further listeners are made in the cluster}
 
   - of: sql-linux-groups-overview.listener-is-optional
+    example: {workload: {product: sql-server, topology: availability-group}}
     rules:
       - uses: no-listener
 
   - of: basic-availability-groups.standard-alone
+    example: {workload: {product: sql-server, release: sql-server-2016, topology: availability-group}}
     rules:
       - uses: basic-group-conversion
         caps: not-supported
@@ -131,6 +171,12 @@ parts:
         fix: Drop it, and create it anew on Enterprise edition.
 
   - of: availability-groups-upgrades.no-cluster-aware-updating
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
+    examples:
+      not-applicable:
+        - {cluster: {service: mscs}, workload: {product: exchange-server}}
+        - {workload: {product: sql-server, topology: single-copy-cluster}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, topology: availability-group}, cluster: {service: veritas-cluster-server}}
     rules:
       - uses: cluster-aware-updating
         caps: not-supported

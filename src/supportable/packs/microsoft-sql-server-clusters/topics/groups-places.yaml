@@ -1,6 +1,18 @@
 # Storage, witnesses and network names of SQL Server in Azure and on Linux.
 parts:
   - of: azure-vm-failover-cluster-instances.premium-file-shares
+    example: {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {shared_storage: azure-premium-file-share}, nodes: [{cloud: azure}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {shared_storage: azure-premium-file-share}, nodes: [{cloud: openstack}, {cloud: azure}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2014}, cluster: {shared_storage: azure-premium-file-share}, nodes: [{cloud: azure}]}
+      not-applicable:
+        - {workload: {release: sql-server-2012, product: exchange-server}, cluster: {shared_storage: azure-premium-file-share}}
+        - {workload: {product: sql-server, release: sql-server-2012, topology: single-copy-cluster}, cluster: {shared_storage: azure-premium-file-share}, nodes: [{cloud: azure}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {shared_storage: azure-premium-file-share}, nodes: [{cloud: openstack}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: "5.5"}, nodes: [{cloud: azure}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2008-r2}, cluster: {shared_storage: azure-premium-file-share}, nodes: [{cloud: azure}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {shared_storage: rdm-physical}, nodes: [{cloud: azure}]}
     rules:
       - uses: database-snapshots
         caps: not-supported
@@ -8,12 +20,23 @@ parts:
         fix: Use Azure shared disks.
 
   - of: azure-vm-failover-cluster-instances.features
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, nodes: [{cloud: azure}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, topology: failover-cluster-instance}, nodes: [{cloud: openstack}, {cloud: azure}]}
+      not-applicable:
+        - {workload: {topology: failover-cluster-instance, product: exchange-server}, nodes: [{cloud: azure}]}
+        - {workload: {product: sql-server, topology: single-copy-cluster}, nodes: [{cloud: azure}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance}, nodes: [{cloud: openstack}]}
     rules:
       - uses: filestream
         requires: {cluster.shared_storage: {none_of: [azure-premium-file-share, azure-elastic-san]}}
         caps: not-supported
         failed: Premium file shares and Elastic SAN do not support FILESTREAM.
         fix: Use Azure shared disks.
+        examples:
+          holds: [{cluster: {shared_storage: rdm-physical}}]
+          fails: [{cluster: {shared_storage: azure-premium-file-share}}, {cluster: {shared_storage: azure-elastic-san}}]
       - uses: distributed-transactions
         requires:
           cluster.shared_storage: {none_of: [azure-premium-file-share, azure-elastic-san]}
@@ -22,35 +45,77 @@ parts:
         caps: not-supported
         failed: In Azure MSDTC needs shared disks and Windows Server 2019 or later.
         fix: Use Azure shared disks, on Windows Server 2019 or later.
+        examples:
+          holds:
+            - {cluster: {shared_storage: rdm-physical, storage_spaces_direct: false}, nodes: [{os: {release: windows-server-2019}}]}
+            - {cluster: {shared_storage: rdm-physical, storage_spaces_direct: false}, nodes: [{os: {release: windows-server-2022}}]}
+          fails:
+            - {cluster: {storage_spaces_direct: true}}
+            - {cluster: {storage_spaces_direct: false, shared_storage: azure-premium-file-share}, nodes: [{os: {release: windows-server-2019}}]}
+            - {cluster: {shared_storage: azure-elastic-san, storage_spaces_direct: false}, nodes: [{os: {release: windows-server-2019}}]}
+            - {cluster: {shared_storage: rdm-physical, storage_spaces_direct: false}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {cluster: {shared_storage: rdm-physical, storage_spaces_direct: false}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}
+            - {cluster: {shared_storage: rdm-physical, storage_spaces_direct: false}, nodes: [{os: {release: windows-server-2016}}]}
       - uses: one-availability-zone
       - uses: availability-zones
         applies: {cluster.storage_spaces_direct: true}
         caps: not-supported
         failed: In Azure, Storage Spaces Direct does not span availability zones.
         fix: Use Azure shared disks.
-      - {id: zone-redundant-storage, uses: availability-zones, applies: {cluster.storage_spaces_direct: false}, provided: the storage is zone-redundant}
+        examples:
+          fails: [{cluster: {storage_spaces_direct: true}}]
+      - {id: zone-redundant-storage, uses: availability-zones, applies: {cluster.storage_spaces_direct: false}, provided: the storage is zone-redundant,
+         examples: {holds: [{cluster: {storage_spaces_direct: false}}]}}
 
   - of: azure-vm-failover-cluster-instances.storage
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, nodes: [{cloud: azure}]}
     rules:
       - uses: azure-disk-redundancy
 
   - of: azure-vm-failover-cluster-instances.partners
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, nodes: [{cloud: azure}]}
     rules:
       - uses: datakeeper
       - uses: azure-load-balancer
 
   - of: azure-vm-clusters.network-names
+    example: {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: azure, os: {release: windows-server-2016}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: openstack}, {cloud: azure, os: {release: windows-server-2016}}]}
+        - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: azure, os: {release: windows-server-2019}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{cloud: azure, os: {release: windows-server-2016}}]}
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}, nodes: [{cloud: azure, os: {release: windows-server-2016}}]}
+        - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: openstack}]}
+        - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: azure, os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: azure, os: {release: windows-server-2012-r2}}]}
     rules:
-      - {uses: distributed-network-name, applies: {workload.release: {at_least: sql-server-2022}}}
-      - {id: updates-of-2019, uses: distributed-network-name, applies: {workload.release: sql-server-2019}, provided: "it has CU2 for an instance, CU8 for a listener"}
+      - {uses: distributed-network-name, applies: {workload.release: {at_least: sql-server-2022}},
+         examples: {holds: [{workload: {release: sql-server-2022}}, {workload: {release: sql-server-2025}}], not-applicable: [{workload: {release: sql-server-2019}}]}}
+      - {id: updates-of-2019, uses: distributed-network-name, applies: {workload.release: sql-server-2019}, provided: "it has CU2 for an instance, CU8 for a listener",
+         examples: {holds: [{workload: {release: sql-server-2019}}]}}
       - id: instances-before-2019
         uses: distributed-network-name
         applies: {workload.topology: failover-cluster-instance, workload.release: {at_most: sql-server-2017}}
         caps: not-supported
         failed: A failover cluster instance has a distributed network name from SQL Server 2019 CU2 on.
         fix: Use several subnets, or a load balancer.
+        examples:
+          fails:
+            - {workload: {topology: failover-cluster-instance, release: sql-server-2005}}
+            - {workload: {topology: failover-cluster-instance, release: sql-server-2017}}
+          not-applicable:
+            - {workload: {release: sql-server-2005, topology: single-copy-cluster}}
+            - {workload: {topology: failover-cluster-instance, release: "5.5"}}
+            - {workload: {topology: failover-cluster-instance, release: sql-server-2019}}
 
   - of: azure-vm-clusters.witness-disk
+    example: {workload: {product: sql-server}, cluster: {service: mscs}}
+    examples:
+      not-applicable:
+        - {cluster: {service: mscs}, workload: {product: exchange-server}}
+        - {workload: {product: sql-server}, cluster: {service: veritas-cluster-server}}
     rules:
       - uses: csv-as-witness
         caps: not-supported
@@ -58,6 +123,18 @@ parts:
         fix: Give the witness a small disk of its own.
 
   - of: sql-server-smb.paths
+    example: {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2008}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2014}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2008-r2}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: "5.5"}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: sql-server-2008-r2}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2003-r2}}]}
     rules:
       - uses: share-on-own-node
         caps: not-supported
@@ -65,6 +142,7 @@ parts:
         fix: Put the file server on other machines.
 
   - of: sql-linux-basics.smb
+    example: {workload: {product: sql-server}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: smb-storage, provided: the share has SMB 3.0 or later}
       - uses: smb-version
@@ -72,13 +150,20 @@ parts:
         caps: requirement-not-met
         failed: The share does not have SMB 3.0, which SQL Server asks for.
         fix: Use SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
+        examples:
+          holds: [{uses: {smb-version: "3"}}, {uses: {smb-version: "3.0.1"}}]
+          fails: [{uses: {smb-version: "0.0.1"}}]
       - uses: samba-version
         requires: {uses.samba-version: {at_least: "4"}}
         caps: requirement-not-met
         failed: The share is on Samba {uses.samba-version}; SQL Server asks for 4.0 or later.
         fix: Use SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
+        examples:
+          holds: [{uses: {samba-version: "4"}}, {uses: {samba-version: "4.0.1"}}]
+          fails: [{uses: {samba-version: "0.0.1"}}]
 
   - of: sql-linux-installation.file-systems
+    example: {workload: {product: sql-server}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - uses: binaries-on-nfs
         caps: not-supported
@@ -86,6 +171,7 @@ parts:
         fix: Install the binaries on a local disk.
 
   - of: sql-linux-second-agent.preview
+    example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
     rules:
       - uses: ha-agent-v1
       - uses: ha-agent-v2
@@ -94,6 +180,7 @@ parts:
         fix: Use the first in production.
 
   - of: sql-linux-pacemaker-basics.no-witness
+    example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
     rules:
       - uses: witness-under-pacemaker
         caps: not-supported
@@ -101,6 +188,7 @@ parts:
         fix: Add a configuration-only replica; it runs on any edition, Express included.
 
   - of: sql-linux-groups-overview.differences
+    example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: pacemaker}}
     rules:
       - uses: no-active-directory
       - uses: distributed-transactions

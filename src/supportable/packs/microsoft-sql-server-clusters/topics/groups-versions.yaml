@@ -1,6 +1,7 @@
 # Replicas or nodes of SQL Server that differ in release, update, edition or collation.
 parts:
   - of: availability-groups-upgrades.rolling
+    example: {workload: {product: sql-server, topology: availability-group}}
     rules:
       - uses: same-patch-level
       - {uses: secondaries-upgraded-first, provided: the other replicas follow at once}
@@ -9,27 +10,39 @@ parts:
         caps: not-supported
         failed: The replicas have different versions, which is supported only during a rolling upgrade.
         fix: Bring all replicas to one version, the secondaries first.
+        examples:
+          holds: [{cluster: {rolling_upgrade: workload}}]
+          fails: [{cluster: {rolling_upgrade: operating-system}}]
       - uses: different-sql-releases
         applies: {workload.distributed_availability_group: false}
         requires: {cluster.rolling_upgrade: workload}
         caps: not-supported
         failed: The replicas have different releases, which is supported only during a rolling upgrade.
         fix: Bring all replicas to one release, the secondaries first.
+        examples:
+          holds: [{cluster: {rolling_upgrade: workload}, workload: {distributed_availability_group: false}}]
+          fails: [{cluster: {rolling_upgrade: operating-system}, workload: {distributed_availability_group: false}}]
 
   - of: failover-cluster-instances.same-updates
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: different-patch-levels
         applies: {cluster.rolling_upgrade: none}
         caps: requirement-not-met
         failed: The nodes of the instance have different updates.
         fix: Install the same updates of Windows and SQL Server on every node.
+        examples:
+          fails: [{cluster: {rolling_upgrade: none}}]
       - uses: different-sql-releases
         applies: {cluster.rolling_upgrade: none}
         caps: requirement-not-met
         failed: The nodes of the failover cluster instance have different releases of SQL Server.
         fix: Finish the upgrade on every node, or install the newer release as an instance of its own.
+        examples:
+          fails: [{cluster: {rolling_upgrade: none}}]
 
   - of: availability-groups-prerequisites.alike
+    example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: same-collation
       - uses: different-collations
@@ -38,6 +51,7 @@ parts:
         fix: Install all of them with one server collation.
 
   - of: basic-availability-groups.standard-alone
+    example: {workload: {product: sql-server, release: sql-server-2016, topology: availability-group}}
     rules:
       - uses: standard-and-enterprise-replicas
         caps: not-supported

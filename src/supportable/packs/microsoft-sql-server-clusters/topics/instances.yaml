@@ -1,6 +1,7 @@
 # Instances on one machine or cluster, their names, and what is clustered with them.
 parts:
   - of: before-installing-failover-clustering.instances
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - {uses: several-instances, provided: each instance has disks and databases of its own}
       - {uses: named-instances}
@@ -10,8 +11,13 @@ parts:
         caps: not-supported
         failed: A cluster holds 25 instances with drive letters, and 50 on SMB shares.
         fix: Use a second cluster.
-      - {id: up-to-25, uses: instance-count, applies: {uses.instance-count: {at_most: 25}}, provided: each instance has disks and databases of its own}
-      - {id: more-than-25, uses: instance-count, unless_uses: smb-storage, applies: {uses.instance-count: {above: 25}}, provided: they lie on SMB shares}
+        examples:
+          holds: [{uses: {instance-count: 0}}, {uses: {instance-count: 50}}]
+          fails: [{uses: {instance-count: 51}}]
+      - {id: up-to-25, uses: instance-count, applies: {uses.instance-count: {at_most: 25}}, provided: each instance has disks and databases of its own,
+         examples: {holds: [{uses: {instance-count: 0}}, {uses: {instance-count: 25}}], not-applicable: [{uses: {instance-count: 26}}]}}
+      - {id: more-than-25, uses: instance-count, unless_uses: smb-storage, applies: {uses.instance-count: {above: 25}}, provided: they lie on SMB shares,
+         examples: {holds: [{uses: {instance-count: 26}}], not-applicable: [{uses: {instance-count: 25}}]}}
       - id: more-than-25-on-disks
         uses: instance-count
         unless_uses: smb-storage
@@ -19,21 +25,36 @@ parts:
         caps: not-supported
         failed: A cluster holds 25 instances with drive letters, and 50 on SMB shares.
         fix: Use a second cluster.
+        examples:
+          fails:
+            - {uses: {instance-count: 26, drive-letters: true}}
+            - {uses: {instance-count: 50, drive-letters: true}}
+            - {uses: {instance-count: 26, san: true}}
+            - {uses: {instance-count: 26, iscsi: true}}
+            - {uses: {instance-count: 26, fibre-channel: true}}
+          not-applicable:
+            - {uses: {drive-letters: true, instance-count: 0}}
+            - {uses: {instance-count: 25, drive-letters: true}}
+            - {uses: {instance-count: 51, drive-letters: true}}
+            - {uses: {instance-count: 26}}
       - uses: disk-shared-by-instances
         caps: not-supported
         failed: Failover cluster instances cannot share a drive.
         fix: Give each its own disks, or use Cluster Shared Volumes.
 
   - of: before-installing-failover-clustering.msdtc
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - {uses: distributed-transactions}
       - {uses: no-clustered-msdtc, provided: you use neither distributed transactions nor SSIS}
 
   - of: before-installing-failover-clustering.analysis-services
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - {uses: analysis-services}
 
   - of: before-installing-failover-clustering.addresses
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: mixed-address-dependencies
         caps: not-supported
@@ -45,14 +66,27 @@ parts:
         fix: Keep one address for each subnet.
 
   - of: failover-cluster-instances.disaster-recovery
+    example: {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {service: mscs, geographically_dispersed: true}}
+    examples:
+      holds:
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2014}, cluster: {service: mscs, geographically_dispersed: true}}
+      not-applicable:
+        - {workload: {release: sql-server-2012, product: exchange-server}, cluster: {geographically_dispersed: true}}
+        - {workload: {product: sql-server, release: sql-server-2012, topology: single-copy-cluster}, cluster: {service: mscs, geographically_dispersed: true}}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {geographically_dispersed: true, service: veritas-cluster-server}}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: "5.5"}, cluster: {service: mscs}}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2008-r2}, cluster: {service: mscs, geographically_dispersed: true}}
+        - {workload: {product: sql-server, topology: failover-cluster-instance, release: sql-server-2012}, cluster: {service: mscs, geographically_dispersed: false}}
     rules:
       - {uses: several-subnets}
 
   - of: sql-linux-subnets.several
+    example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
     rules:
       - {uses: several-subnets, provided: the vendor of the system supports the sites}
 
   - of: failover-cluster-instances.same-windows
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: windows-and-linux-nodes
         caps: not-supported
@@ -60,6 +94,7 @@ parts:
         fix: Use one system on all nodes.
 
   - of: sql-linux-pacemaker-basics.across-distributions
+    example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
     rules:
       - uses: different-distributions
         caps: not-supported
@@ -67,6 +102,15 @@ parts:
         fix: Use one distribution, or join two clusters by a distributed availability group.
 
   - of: sql-server-side-by-side.instances
+    example: {workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008-r2}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: windows-server-2008}}]}
+        - {workload: {product: sql-server}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server}, nodes: [{os: {release: windows-server-2003-r2}}]}
     rules:
       - {uses: several-instances}
       - {uses: named-instances}
@@ -74,6 +118,7 @@ parts:
       - {uses: instance-beside-clustered-instance, provided: their ports differ}
 
   - of: sql-linux-failover-cluster-instances.default-instance
+    example: {workload: {product: sql-server}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: default-instance}
       - uses: named-instances
@@ -87,15 +132,29 @@ parts:
         fix: Give each instance servers of its own.
 
   - of: reporting-services-availability.databases-alone
+    example: {workload: {product: sql-server}, cluster: {service: mscs}}
     rules:
       - {uses: report-server-databases, provided: only the databases of Reporting Services fail over}
-      - {uses: reporting-services, applies: {workload.topology: availability-group}, provided: only the databases of Reporting Services fail over}
+      - {uses: reporting-services, applies: {workload.topology: availability-group}, provided: only the databases of Reporting Services fail over,
+         examples: {holds: [{workload: {topology: availability-group}}]}}
       - uses: clustered-reporting-services
         caps: not-supported
         failed: Reporting Services cannot be clustered.
         fix: Cluster its databases, and run several report servers as a scale-out deployment.
 
   - of: kb327518.no-load-balancing
+    example: {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2012}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2014}, nodes: [{os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2012-r2}}]}
+      not-applicable:
+        - {workload: {release: sql-server-2012, product: exchange-server}, nodes: [{os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, release: "5.5"}, nodes: [{os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, release: sql-server-2008-r2}, nodes: [{os: {release: windows-server-2012}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2008-r2}}]}
     rules:
       - uses: failover-by-nlb
         caps: not-supported
@@ -103,6 +162,7 @@ parts:
         fix: Use an availability group or a failover cluster instance.
 
   - of: kb327518.no-move-to-another-domain
+    example: {workload: {product: sql-server, release: sql-server-2012, topology: failover-cluster-instance}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - uses: changing-domain
         caps: not-supported
@@ -110,15 +170,32 @@ parts:
         fix: Uninstall it, move the nodes, and install it again.
 
   - of: sql-server-renaming.names
+    example: {workload: {product: sql-server, release: sql-server-2016}}
+    examples:
+      holds: [{workload: {product: sql-server, release: sql-server-2017}}]
+      not-applicable:
+        - {workload: {release: sql-server-2016, product: exchange-server}}
+        - {workload: {product: sql-server, release: "5.5"}}
+        - {workload: {product: sql-server, release: sql-server-2014}}
     rules:
       - uses: renaming-network-name
         unless_uses: [sql-replication, merge-replication, replication-subscriber, database-mirroring]
         applies: {workload.topology: failover-cluster-instance}
         provided: it takes no part in replication or mirroring
+        examples:
+          holds: [{workload: {topology: failover-cluster-instance}}]
       - uses: renaming-nodes
         unless_uses: [sql-replication, merge-replication, replication-subscriber, database-mirroring]
         applies: {cluster.service: none, some: {nodes: {nodes.os.release: {family: windows}}}}
         provided: it takes no part in replication or mirroring, and you update sys.servers
+        examples:
+          holds:
+            - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: windows-2000}}]}
+          not-applicable:
+            - {cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: rhel-5}}]}
       - uses: renaming-instance
         caps: not-supported
         failed: The name of an instance cannot be changed.

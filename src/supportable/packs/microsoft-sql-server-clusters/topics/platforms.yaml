@@ -1,6 +1,7 @@
 # The systems, containers and virtual machines that SQL Server runs on, and its accounts, protocols and updates.
 parts:
   - of: kb2681562.client-windows
+    example: {workload: {product: sql-server}}
     rules:
       - id: windows-11
         uses: windows-client
@@ -8,26 +9,64 @@ parts:
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 11."
         fix: Change the release of one of the two.
+        examples:
+          fails:
+            - {uses: {windows-client: 11}, workload: {release: sql-server-2005}}
+            - {uses: {windows-client: 11}, workload: {release: sql-server-2016}}
+          not-applicable:
+            - {workload: {release: sql-server-2005}, uses: {windows-client: 0}}
+            - {uses: {windows-client: 11}, workload: {release: "5.5"}}
+            - {uses: {windows-client: 11}, workload: {release: sql-server-2017}}
       - id: windows-10
         uses: windows-client
         applies: {uses.windows-client: 10, workload.release: {below: sql-server-2012}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 10."
         fix: Change the release of one of the two.
+        examples:
+          fails:
+            - {uses: {windows-client: 10}, workload: {release: sql-server-2005}}
+            - {uses: {windows-client: 10}, workload: {release: sql-server-2008-r2}}
+          not-applicable:
+            - {workload: {release: sql-server-2005}, uses: {windows-client: 0}}
+            - {uses: {windows-client: 10}, workload: {release: "5.5"}}
+            - {uses: {windows-client: 10}, workload: {release: sql-server-2012}}
       - id: windows-8
         uses: windows-client
         applies: {uses.windows-client: 8, workload.release: {at_least: sql-server-2019}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 8 or 8.1."
         fix: Change the release of one of the two.
+        examples:
+          fails:
+            - {uses: {windows-client: 8}, workload: {release: sql-server-2019}}
+            - {uses: {windows-client: 8}, workload: {release: sql-server-2022}}
+          not-applicable:
+            - {workload: {release: sql-server-2019}, uses: {windows-client: 0}}
+            - {uses: {windows-client: 8}, workload: {release: "5.5"}}
+            - {uses: {windows-client: 8}, workload: {release: sql-server-2017}}
       - id: in-support
         uses: windows-client
         applies:
           cluster.service: none
           any: [{uses.windows-client: 10, workload.release: {at_least: sql-server-2012}}, {uses.windows-client: 11, workload.release: {at_least: sql-server-2017}}]
         provided: it is Standard, Developer or Express edition, this Windows is in support and both are up to date
+        examples:
+          holds:
+            - {uses: {windows-client: 10}, cluster: {service: none}, workload: {release: sql-server-2012}}
+            - {cluster: {service: none}, uses: {windows-client: 10}, workload: {release: sql-server-2014}}
+            - {cluster: {service: none}, uses: {windows-client: 11}, workload: {release: sql-server-2017}}
+            - {cluster: {service: none}, uses: {windows-client: 11}, workload: {release: sql-server-2019}}
+          not-applicable:
+            - {uses: {windows-client: 10}, workload: {release: sql-server-2012}, cluster: {service: mscs}}
+            - {cluster: {service: none}, uses: {windows-client: 0}}
+            - {cluster: {service: none}, uses: {windows-client: 10}, workload: {release: "5.5"}}
+            - {cluster: {service: none}, uses: {windows-client: 10}, workload: {release: sql-server-2008-r2}}
+            - {cluster: {service: none}, uses: {windows-client: 11}, workload: {release: "5.5"}}
+            - {cluster: {service: none}, uses: {windows-client: 11}, workload: {release: sql-server-2016}}
 
   - of: sql-server-2016-requirements.x64-and-servers
+    example: {workload: {product: sql-server, release: sql-server-2016}}
     rules:
       - id: windows-7
         uses: windows-client
@@ -35,18 +74,35 @@ parts:
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 7."
         fix: Change the release of one of the two.
+        examples:
+          fails: [{uses: {windows-client: 0}}, {uses: {windows-client: 7}}]
+          not-applicable: [{uses: {windows-client: 8}}]
       - id: server-editions
         uses: windows-client
         applies: {workload.edition: [enterprise, web]}
         caps: not-supported
         failed: Enterprise and Web edition need Windows Server.
         fix: Use Developer, Standard or Express edition there.
+        examples:
+          fails:
+            - {uses: {windows-client: 0}, workload: {edition: enterprise}}
+            - {workload: {edition: web}, uses: {windows-client: 0}}
       - uses: 32-bit-sql-server
         caps: not-supported
         failed: SQL Server has no 32-bit version from 2016 on.
         fix: Use a 64-bit Windows.
 
   - of: sql-server-2016-requirements.case-insensitive
+    example: {workload: {product: sql-server, release: sql-server-2016}}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2017}}
+        - {workload: {product: sql-server, release: sql-server-2019}}
+      not-applicable:
+        - {workload: {release: sql-server-2005}}
+        - {workload: {release: sql-server-2016, product: exchange-server}}
+        - {workload: {product: sql-server, release: sql-server-2014}}
+        - {workload: {product: sql-server, release: sql-server-2022}}
     rules:
       - uses: case-sensitive-windows
         caps: not-supported
@@ -54,6 +110,7 @@ parts:
         fix: Switch it off; a collation may still be case-sensitive.
 
   - of: kb4047326.systems-and-file-systems
+    example: {workload: {product: sql-server}}
     rules:
       - uses: unlisted-distribution
         caps: limited-or-none
@@ -69,10 +126,23 @@ parts:
         fix: Use machines with processors of Intel or AMD.
 
   - of: kb4047326.containers
+    example: {workload: {product: sql-server}}
     rules:
       - uses: containers
         applies: {cluster.service: none, some: {nodes: {nodes.os.release: {family: [rhel, sles, ubuntu]}}}}
         provided: container and host have the same distribution and major release
+        examples:
+          holds:
+            - {cluster: {service: none}, nodes: [{os: {release: rhel-5}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: rhel-6}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: sles-11}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: sles-12}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: "ubuntu-16.04"}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: "ubuntu-18.04"}}]}
+          not-applicable:
+            - {cluster: {service: mscs}, nodes: [{os: {release: rhel-5}}]}
+            - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}]}
       - uses: container-of-another-distribution
         caps: limited-or-none
         failed: The container and its host have different distributions.
@@ -83,10 +153,18 @@ parts:
         fix: Use a Linux container or a virtual machine.
 
   - of: kb4047326.older-updates
+    example: {workload: {product: sql-server, release: sql-server-2017}}
+    examples:
+      holds: [{workload: {product: sql-server, release: sql-server-2019}}]
+      not-applicable:
+        - {workload: {release: sql-server-2017, product: exchange-server}}
+        - {workload: {product: sql-server, release: "5.5"}}
+        - {workload: {product: sql-server, release: sql-server-2016}}
     rules:
       - {uses: older-cumulative-update, provided: you install a later CU where support asks for it}
 
   - of: sql-server-security-updates.scope
+    example: {workload: {product: sql-server, release: sql-server-2014}}
     rules:
       - uses: product-support-under-esu
         caps: requirement-not-met
@@ -94,6 +172,11 @@ parts:
         fix: Upgrade to a release in support.
 
   - of: sql-server-2017-editions.developer
+    example: {workload: {product: sql-server, edition: developer}}
+    examples:
+      not-applicable:
+        - {workload: {edition: developer, product: exchange-server}}
+        - {workload: {product: sql-server, edition: standard}}
     rules:
       - uses: production-use
         caps: not-supported
@@ -101,12 +184,47 @@ parts:
         fix: Use Standard or Enterprise edition.
 
   - of: sql-linux-features.present
+    example: {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: rhel-7}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-7}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: rhel-8}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: sles-12}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: sles-15}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: "ubuntu-16.04"}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: "ubuntu-18.04"}}]}
+      not-applicable:
+        - {workload: {release: sql-server-2022, product: exchange-server}}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: rhel-6}}]}
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: sles-11}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: log-shipping, applies: {workload.edition: {none_of: [express, web]}}}
-      - {uses: tde, applies: {workload.edition: {none_of: [express, web]}}}
-      - {uses: backup-compression, applies: {workload.edition: {none_of: [express, web]}}}
+      - {uses: log-shipping, applies: {workload.edition: {none_of: [express, web]}},
+         examples: {holds: [{workload: {edition: standard}}], not-applicable: [{workload: {edition: express}}, {workload: {edition: web}}]}}
+      - {uses: tde, applies: {workload.edition: {none_of: [express, web]}},
+         examples: {holds: [{workload: {edition: standard}}], not-applicable: [{workload: {edition: express}}, {workload: {edition: web}}]}}
+      - {uses: backup-compression, applies: {workload.edition: {none_of: [express, web]}},
+         examples: {holds: [{workload: {edition: standard}}], not-applicable: [{workload: {edition: express}}, {workload: {edition: web}}]}}
 
   - of: sql-linux-features.missing
+    example: {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: rhel-7}}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: rhel-7}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-7}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: rhel-8}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: sles-12}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: sles-15}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: "ubuntu-16.04"}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: "ubuntu-18.04"}}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{os: {release: rhel-7}}]}
+        - {workload: {product: sql-server, release: "5.5"}, nodes: [{os: {release: rhel-7}}]}
+        - {workload: {product: sql-server, release: sql-server-2025}, nodes: [{os: {release: rhel-7}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: rhel-6}}]}
+        - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: sles-11}}]}
     rules:
       - {uses: database-mirroring, caps: not-supported, failed: SQL Server on Linux has no database mirroring., fix: Run it on Windows.}
       - {uses: merge-replication, caps: not-supported, failed: SQL Server on Linux has no merge replication., fix: Run it on Windows.}
@@ -116,6 +234,7 @@ parts:
       - {uses: reporting-services, caps: not-supported, failed: SQL Server on Linux has no Reporting Services., fix: Run it on Windows.}
 
   - of: sql-server-tls.versions
+    example: {workload: {product: sql-server}}
     rules:
       - {uses: tls-12}
       - uses: tls-12-disabled
@@ -123,17 +242,43 @@ parts:
         caps: requirement-not-met
         failed: TLS 1.2 is switched off, and SQL Server needs it.
         fix: Leave TLS 1.2 switched on.
+        examples:
+          fails:
+            - {workload: {release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {workload: {release: sql-server-2025}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {workload: {release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}
+            - {workload: {release: sql-server-2022}, nodes: [{os: {release: windows-2000}}]}
+          not-applicable:
+            - {workload: {release: "5.5"}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {workload: {release: sql-server-2019}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {workload: {release: sql-server-2022}, nodes: [{os: {release: rhel-5}}]}
       - id: tls-13-before-2022
         uses: tls-13
         applies: {workload.release: {at_most: sql-server-2019}}
         caps: not-supported
         failed: SQL Server 2019 and earlier does not support TLS 1.3.
         fix: Use TLS 1.2.
+        examples:
+          fails: [{workload: {release: sql-server-2005}}, {workload: {release: sql-server-2019}}]
+          not-applicable: [{workload: {release: sql-server-2022}}]
       - uses: tls-13
         applies: {workload.release: {at_least: sql-server-2022}, cluster.service: none, some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
         provided: the clients use TDS 8.0
+        examples:
+          holds:
+            - {workload: {release: sql-server-2022}, cluster: {service: none}, nodes: [{os: {release: windows-server-2022}}]}
+            - {workload: {release: sql-server-2025}, cluster: {service: none}, nodes: [{os: {release: windows-server-2022}}]}
+            - {workload: {release: sql-server-2022}, cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+            - {workload: {release: sql-server-2022}, cluster: {service: none}, nodes: [{os: {release: windows-server-2025}}]}
+          not-applicable:
+            - {cluster: {service: none}, workload: {release: "5.5"}, nodes: [{os: {release: windows-server-2022}}]}
+            - {workload: {release: sql-server-2019}, cluster: {service: none}, nodes: [{os: {release: windows-server-2022}}]}
+            - {workload: {release: sql-server-2022}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2022}}]}
+            - {workload: {release: sql-server-2022}, cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+            - {workload: {release: sql-server-2022}, cluster: {service: none}, nodes: [{os: {release: windows-server-2019}}]}
 
   - of: sql-server-service-accounts.group-managed
+    example: {workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
       - uses: gmsa
         requires:
@@ -143,8 +288,21 @@ parts:
         caps: not-supported
         failed: A gMSA needs Windows Server 2012 R2 and SQL Server 2014, in a cluster 2016, or later.
         fix: Use a domain account.
+        examples:
+          holds:
+            - {workload: {release: sql-server-2014}, cluster: {service: none}, nodes: [{os: {release: windows-server-2012-r2}}]}
+            - {workload: {release: sql-server-2014}, cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2012-r2}}]}
+            - {workload: {release: sql-server-2014}, cluster: {service: none}, nodes: [{os: {release: windows-server-2016}}]}
+            - {workload: {release: sql-server-2016}, nodes: [{os: {release: windows-server-2012-r2}}]}
+            - {workload: {release: sql-server-2017}, nodes: [{os: {release: windows-server-2012-r2}}]}
+          fails:
+            - {}
+            - {workload: {release: sql-server-2014}, cluster: {service: none}, nodes: [{os: {release: windows-server-2012}}]}
+            - {workload: {release: "5.5"}, nodes: [{os: {release: windows-server-2012-r2}}]}
+            - {workload: {release: sql-server-2014}, cluster: {service: mscs}, nodes: [{os: {release: windows-server-2012-r2}}]}
 
   - of: sql-server-requirements.no-change-of-domain-role
+    example: {workload: {product: sql-server, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: changing-domain-role
         caps: not-supported
@@ -152,6 +310,7 @@ parts:
         fix: Uninstall SQL Server first, or use another server.
 
   - of: kb956893.snapshots
+    example: {workload: {product: sql-server}, nodes: [{virtual: true}]}
     rules:
       - uses: snapshots-without-vss
         caps: not-supported
@@ -159,20 +318,34 @@ parts:
         fix: Use a backup that works with the volume shadow copy service.
 
   - of: kb956893.backups
+    example: {workload: {product: sql-server}, nodes: [{virtual: true}]}
     rules:
       - {uses: vss-backups}
-      - {uses: vm-snapshots, applies: {cluster.service: none}, provided: the snapshots use VSS}
+      - {uses: vm-snapshots, applies: {cluster.service: none}, provided: the snapshots use VSS,
+         examples: {holds: [{cluster: {service: none}}]}}
 
   - of: kb956893.quick-migration
+    example: {workload: {product: sql-server}, nodes: [{virtual: true}]}
     rules:
-      - {uses: quick-migration, applies: {cluster.service: none, some: {nodes: {nodes.hypervisor: hyper-v}}}}
+      - {uses: quick-migration, applies: {cluster.service: none, some: {nodes: {nodes.hypervisor: hyper-v}}},
+         examples: {holds: [{cluster: {service: none}, nodes: [{hypervisor: hyper-v}]}, {cluster: {service: none}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware}]}], not-applicable: [{cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}]}, {cluster: {service: none}, nodes: [{hypervisor: vmware}]}]}}
       - uses: nested-virtualisation
         applies: {workload.production: true}
         caps: requirement-not-met
         failed: Nested virtualisation is recommended for tests and development only.
         fix: Run the virtual machine on a physical host.
+        examples:
+          fails: [{workload: {production: true}}]
 
   - of: kb956893.hyper-v-replica
+    example: {workload: {product: sql-server}, nodes: [{virtual: true, replicated_by_hypervisor: true}]}
+    examples:
+      holds:
+        - {workload: {product: sql-server}, nodes: [{virtual: true, replicated_by_hypervisor: true}, {virtual: false}]}
+      not-applicable:
+        - {workload: {product: exchange-server}, nodes: [{replicated_by_hypervisor: true}]}
+        - {workload: {product: sql-server}, nodes: [{replicated_by_hypervisor: true, virtual: false}]}
+        - {workload: {product: sql-server}, nodes: [{virtual: true, replicated_by_hypervisor: false}]}
     rules:
       - {uses: database-mirroring, caps: not-supported, failed: Database mirroring is not supported on Hyper-V Replica., fix: Use one of the two.}
       - {uses: log-shipping, caps: not-supported, failed: Log shipping is not supported on Hyper-V Replica., fix: Use one of the two.}

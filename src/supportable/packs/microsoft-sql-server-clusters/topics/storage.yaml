@@ -1,6 +1,7 @@
 # Disks, shares and file systems.
 parts:
   - of: sql-server-requirements.storage
+    example: {workload: {product: sql-server, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - {uses: san}
       - {uses: iscsi}
@@ -13,18 +14,27 @@ parts:
         caps: not-supported
         failed: A failover cluster instance needs shared storage; only tempdb may be local.
         fix: Use a SAN, Storage Spaces Direct or an SMB share, or an availability group.
+        examples:
+          holds:
+            - {workload: {topology: single-copy-cluster}}
+            - {workload: {topology: failover-cluster-instance}, cluster: {storage_spaces_direct: true}}
+          fails: [{workload: {topology: failover-cluster-instance}, cluster: {storage_spaces_direct: false}}]
       - uses: nfs
         caps: requirement-not-met
         failed: NFS is not among the kinds of storage that SQL Server supports on Windows.
         fix: Use local disks, a SAN, Storage Spaces Direct or an SMB share.
 
   - of: sql-server-requirements.drives
+    example: {workload: {product: sql-server, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: sector-size-bytes
         requires: {uses.sector-size-bytes: [512, 4096]}
         caps: not-supported
         failed: SQL Server supports sectors of 512 bytes and 4 KB only.
         fix: Use other drives, or set ForcedPhysicalSectorSizeInBytes in the registry.
+        examples:
+          holds: [{uses: {sector-size-bytes: 512}}, {uses: {sector-size-bytes: 4096}}]
+          fails: [{uses: {sector-size-bytes: 0}}]
       - id: analysis-services
         uses: [analysis-services, smb-storage]
         caps: not-supported
@@ -32,8 +42,10 @@ parts:
         fix: Use local disks, a SAN or Storage Spaces Direct.
 
   - of: sql-server-smb.paths
+    example: {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
-      - {uses: smb-storage, applies: {workload.release: {at_most: sql-server-2014}}}
+      - {uses: smb-storage, applies: {workload.release: {at_most: sql-server-2014}},
+         examples: {holds: [{}, {workload: {release: sql-server-2014}}], not-applicable: [{workload: {release: sql-server-2016}}]}}
       - {uses: unc-paths, provided: the share is on another machine}
       - {uses: storage-on-scale-out-file-server, provided: the file server runs on other nodes}
       - uses: mapped-drives
@@ -51,6 +63,7 @@ parts:
         fix: Put this database on disks.
 
   - of: sql-linux-failover-cluster-instances.storage
+    example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: pacemaker}}
     rules:
       - {uses: iscsi}
       - {uses: smb-storage}
@@ -64,6 +77,7 @@ parts:
         fix: Use iSCSI, NFS or SMB, or an availability group.
 
   - of: sql-linux-installation.file-systems
+    example: {workload: {product: sql-server}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: nfs, provided: NFS is of version 4.2 or later}
       - uses: nfs-version
@@ -71,15 +85,21 @@ parts:
         caps: not-supported
         failed: SQL Server on Linux does not support NFS {uses.nfs-version}.
         fix: Use NFS 4.2 or later.
+        examples:
+          holds: [{uses: {nfs-version: "4.2"}}, {uses: {nfs-version: "4.2.0.1"}}]
+          fails: [{uses: {nfs-version: "0.0.1"}}]
       - uses: unlisted-file-system
         caps: not-supported
         failed: SQL Server on Linux does not support this file system.
         fix: Use XFS or ext4, or NFS 4.2 or later.
 
   - of: kb4047326.systems-and-file-systems
+    example: {workload: {product: sql-server}}
     rules:
-      - {uses: ntfs, applies: {some: {nodes: {nodes.os.release: {family: windows}}}}}
-      - {uses: refs, applies: {some: {nodes: {nodes.os.release: {family: windows}}}}}
+      - {uses: ntfs, applies: {some: {nodes: {nodes.os.release: {family: windows}}}},
+         examples: {holds: [{nodes: [{os: {release: "windows-nt-4.0"}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}, {nodes: [{os: {release: windows-2000}}]}]}}
+      - {uses: refs, applies: {some: {nodes: {nodes.os.release: {family: windows}}}},
+         examples: {holds: [{nodes: [{os: {release: "windows-nt-4.0"}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}, {nodes: [{os: {release: windows-2000}}]}]}}
       - uses: unlisted-file-system
         caps: limited-or-none
         failed: SQL Server does not support this file system.

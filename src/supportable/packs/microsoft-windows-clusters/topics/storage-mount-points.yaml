@@ -1,6 +1,7 @@
 # Mount points on the disks of a cluster.
 parts:
   - of: kb947021.no-mount-point-across
+    example: {cluster: {service: mscs}}
     rules:
       - uses: mount-points-on-local-or-witness-disk
         caps: not-supported

@@ -1,8 +1,10 @@
 parts:
   - of: oracle-clusterware-guide.switch
+    example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
       - {uses: crossover-interconnect, caps: not-supported, failed: The interconnect has no switch., fix: Connect the nodes by a switch.}
   - of: oracle-clusterware-guide.two-interfaces
+    example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
       - uses: no-private-interconnect
         caps: not-supported
@@ -10,6 +12,7 @@ parts:
         fix: Give each node a second interface.
       - {uses: single-nic, caps: not-supported, failed: The nodes of RAC have only one network interface., fix: Give each node a second interface.}
   - of: oracle-clusterware-guide.shared-storage
+    example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
       - uses: cluster-without-shared-disks
         caps: not-supported
@@ -18,10 +21,31 @@ parts:
       - {uses: san}
       - {uses: iscsi}
   - of: oracle-grid-storage.no-raw-devices
+    example: {workload: {product: oracle-database, release: "oracle-database-12.2"}}
+    examples:
+      holds: [{workload: {product: oracle-database, release: oracle-database-18c}}]
+      not-applicable:
+        - {workload: {release: "oracle-database-12.2", product: exchange-server}}
+        - {workload: {product: oracle-database, release: "5.5"}}
+        - {workload: {product: oracle-database, release: "oracle-database-12.1"}}
     rules:
       - {uses: raw-devices-under-asm}
       - {uses: raw-devices, caps: not-supported, failed: Files lie directly on raw or block devices., fix: Put the devices under ASM.}
   - of: oracle-grid-19c.storage
+    example: {workload: {product: oracle-database, release: oracle-database-19c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+    examples:
+      holds:
+        - {workload: {product: oracle-database, release: oracle-database-21c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: oracle-database, release: oracle-database-19c, topology: real-application-clusters}, cluster: {service: other}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+      not-applicable:
+        - {workload: {release: oracle-database-19c, product: exchange-server}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: oracle-database, release: "5.5"}}
+        - {workload: {product: oracle-database, release: oracle-database-18c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: oracle-database, release: oracle-database-19c}, cluster: {service: mscs}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: oracle-database, release: oracle-database-19c, topology: single-copy-cluster}, cluster: {service: other}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {workload: {product: oracle-database, release: oracle-database-19c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: windows-server-2022}}]}
+        - {workload: {product: oracle-database, release: oracle-database-19c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2022}}]}
+        - {workload: {product: oracle-database, release: oracle-database-19c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: windows-server-2025}}]}
     rules:
       - uses: voting-files-on-file-system
         caps: not-supported
@@ -31,18 +55,46 @@ parts:
       - {uses: data-files-on-cluster-file-system}
       - {uses: nfs, provided: the filer is certified}
   - of: oracle-grid-19c.bonding
+    example: {workload: {product: oracle-database}, cluster: {service: oracle-clusterware}}
+    examples:
+      holds: [{workload: {product: oracle-database, topology: real-application-clusters}, cluster: {service: other}}]
+      not-applicable:
+        - {cluster: {service: oracle-clusterware}, workload: {product: exchange-server}}
+        - {workload: {product: oracle-database}, cluster: {service: mscs}}
+        - {workload: {product: oracle-database, topology: single-copy-cluster}, cluster: {service: other}}
     rules:
       - {uses: nic-teaming}
       - {uses: haip}
   - of: oracle-extended-clusters.sites
+    example: {workload: {topology: real-application-clusters, release: "oracle-database-12.2"}, cluster: {geographically_dispersed: true}}
+    examples:
+      holds:
+        - {workload: {topology: real-application-clusters, release: oracle-database-18c}, cluster: {geographically_dispersed: true}}
+        - {workload: {topology: real-application-clusters, release: oracle-database-19c}, cluster: {geographically_dispersed: true}}
+        - {workload: {topology: real-application-clusters, release: oracle-database-26ai}, cluster: {geographically_dispersed: true}}
+      not-applicable:
+        - {cluster: {geographically_dispersed: true}, workload: {topology: single-copy-cluster}}
+        - {workload: {topology: real-application-clusters, release: "5.5"}, cluster: {geographically_dispersed: true}}
+        - {workload: {topology: real-application-clusters, release: "oracle-database-12.2"}, cluster: {geographically_dispersed: false}}
     rules:
       - {uses: oracle-extended-cluster}
   - of: oracle-grid-servers.different-hardware
+    example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
       - {uses: different-hardware}
   - of: oracle-seha.available
+    example: {workload: {product: oracle-database, release: oracle-database-19c}}
+    examples:
+      holds: [{workload: {product: oracle-database, release: oracle-database-21c}}]
+      not-applicable:
+        - {workload: {release: oracle-database-19c, product: exchange-server}}
+        - {workload: {product: oracle-database, release: "5.5"}}
+        - {workload: {product: oracle-database, release: oracle-database-18c}}
     rules:
       # The version 19 names no Release Update.
       - uses: oracle-seha
         applies: {not: {workload.version: {at_least: "19.1", below: "19.7"}}}
         provided: it has Release Update 19.7 or later
+        examples:
+          holds: [{workload: {version: "0.0.1"}}, {workload: {version: "19.7"}}]
+          not-applicable: [{workload: {version: "19.1"}}, {workload: {version: "19.1.0.1"}}]

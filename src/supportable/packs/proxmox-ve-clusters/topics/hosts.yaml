@@ -1,8 +1,12 @@
 parts:
   - of: pve-cluster-manager.size
+    example: {nodes: [{hypervisor: proxmox-ve}]}
+    examples:
+      holds: [{nodes: [{hypervisor: hyper-v}, {hypervisor: proxmox-ve}]}]
     rules:
       - {uses: proxmox-hosts}
   - of: pve-cluster-manager.three-votes
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: proxmox-ha, unless_uses: proxmox-hosts, provided: "it has three nodes, or two and a QDevice"}
       - id: votes
@@ -11,8 +15,12 @@ parts:
         caps: requirement-not-met
         failed: High availability has fewer than three votes.
         fix: Use three nodes, or two and a QDevice.
+        examples:
+          holds: [{uses: {proxmox-hosts: 2, proxmox-qdevice: true}}, {uses: {proxmox-hosts: 3}}, {uses: {proxmox-hosts: 4}}]
+          fails: [{uses: {proxmox-hosts: 0}}, {uses: {proxmox-hosts: 0, proxmox-qdevice: true}}, {uses: {proxmox-hosts: 2}}]
       - {uses: no-proxmox-qdevice, provided: high availability is used only with three nodes or more}
   - of: pve-cluster-manager.qdevice
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: proxmox-qdevice, unless_uses: proxmox-hosts, provided: the number of nodes is even}
       - id: even
@@ -22,17 +30,40 @@ parts:
         caps: requirement-not-met
         failed: A QDevice is discouraged with an odd number of nodes.
         fix: "Do without it: `pvecm qdevice remove`."
+        examples:
+          holds:
+            - {uses: {proxmox-hosts: 2}}
+            - {uses: {proxmox-hosts: 32}}
+            - {uses: {proxmox-hosts: 4}}
+            - {uses: {proxmox-hosts: 6}}
+            - {uses: {proxmox-hosts: 8}}
+            - {uses: {proxmox-hosts: 10}}
+            - {uses: {proxmox-hosts: 12}}
+            - {uses: {proxmox-hosts: 14}}
+            - {uses: {proxmox-hosts: 16}}
+            - {uses: {proxmox-hosts: 18}}
+            - {uses: {proxmox-hosts: 20}}
+            - {uses: {proxmox-hosts: 22}}
+            - {uses: {proxmox-hosts: 24}}
+            - {uses: {proxmox-hosts: 26}}
+            - {uses: {proxmox-hosts: 28}}
+            - {uses: {proxmox-hosts: 30}}
+          fails: [{uses: {proxmox-hosts: 0}}]
+          not-applicable: [{uses: {proxmox-hosts: 33}}]
   - of: pve-cluster-manager.qdevice-host
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: proxmox-qdevice-in-cluster, caps: requirement-not-met, failed: The QDevice runs within the cluster., fix: Run it on an external host.}
       - {uses: proxmox-qdevice-host, provided: that host has corosync-qnetd}
   - of: pve-cluster-manager.same-version
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: different-proxmox-versions
         caps: requirement-not-met
         failed: The hosts run different versions of Proxmox VE.
         fix: Bring all hosts to one version.
   - of: pve-cluster-manager.processors
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: proxmox-live-migration, provided: the processors are of one vendor}
       - id: different-vendors
@@ -41,14 +72,19 @@ parts:
         failed: Guests migrate live between processors of different vendors.
         fix: Migrate them while they are shut down.
   - of: pve-cluster-manager.latency
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: proxmox-latency-ms
         requires: {uses.proxmox-latency-ms: {below: 5}}
         caps: requirement-not-met
         failed: The hosts are 5 ms or more apart.
         fix: Make each site a cluster of its own.
+        examples:
+          holds: [{uses: {proxmox-latency-ms: 0}}]
+          fails: [{uses: {proxmox-latency-ms: 5}}]
       - {uses: proxmox-across-sites, provided: the sites are less than 5 ms apart}
   - of: pve-cluster-manager.own-network
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: corosync-on-storage-network
         caps: requirement-not-met
@@ -56,6 +92,7 @@ parts:
         fix: Give Corosync a network of its own.
       - {uses: dedicated-corosync-network}
   - of: pve-cluster-manager.joining
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: joining-host-with-guests
         caps: not-supported
@@ -63,12 +100,14 @@ parts:
         fix: Back the guests up with `vzdump`, join, and restore them.
       - {uses: joining-proxmox-host, provided: the new host holds no guests}
   - of: pve-cluster-manager.names
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: renaming-proxmox-host
         caps: not-supported
         failed: A host of a cluster is to be renamed.
         fix: Remove it, install it under the new name, and join it.
   - of: pve-ceph.three
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: proxmox-ceph, unless_uses: proxmox-hosts, provided: Ceph has at least three hosts}
       - id: hosts
@@ -77,18 +116,26 @@ parts:
         caps: requirement-not-met
         failed: Ceph runs on fewer than three hosts.
         fix: Use three hosts, or replicate ZFS.
-      - {uses: proxmox-full-mesh, applies: {not: {uses.proxmox-hosts: {above: 5}}}, provided: it has three to five nodes}
+        examples:
+          holds: [{uses: {proxmox-hosts: 3}}, {uses: {proxmox-hosts: 4}}]
+          fails: [{uses: {proxmox-hosts: 0}}]
+      - {uses: proxmox-full-mesh, applies: {not: {uses.proxmox-hosts: {above: 5}}}, provided: it has three to five nodes,
+         examples: {holds: [{uses: {proxmox-hosts: 0}}, {uses: {proxmox-hosts: 5}}], not-applicable: [{uses: {proxmox-hosts: 6}}]}}
   - of: pve-ceph.no-raid
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: ceph-on-raid, caps: requirement-not-met, failed: Ceph's disks lie behind RAID., fix: Use a host bus adapter.}
   - of: pve-replication.with-ha
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: zfs-replication, provided: the last writes may be lost}
   - of: pve-storage.shared
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - {uses: shared-lvm-thin, caps: not-supported, failed: LVM-thin cannot be shared., fix: Use LVM.}
       - {uses: proxmox-shared-storage}
   - of: pve-repositories.no-subscription
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: no-subscription-repository-in-production
         caps: requirement-not-met
@@ -96,6 +143,7 @@ parts:
         fix: Use the enterprise repository.
       - {uses: no-subscription-repository-for-tests}
   - of: pve-help.subscriptions
+    example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: proxmox-support-without-subscription
         caps: not-supported

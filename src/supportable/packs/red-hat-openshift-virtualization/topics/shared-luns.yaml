@@ -1,5 +1,11 @@
 parts:
   - of: openshift-shared-lun.reservations
+    example: {cluster: {service: mscs}, nodes: [{hypervisor: openshift-virtualization}]}
+    examples:
+      holds: [{cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: openshift-virtualization}]}]
+      not-applicable:
+        - {cluster: {service: veritas-cluster-server}, nodes: [{hypervisor: openshift-virtualization}]}
+        - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}]}
     rules:
       - uses: read-write-once-between-hosts
         caps: requirement-not-met

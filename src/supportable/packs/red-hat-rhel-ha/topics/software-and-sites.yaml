@@ -1,25 +1,38 @@
 # The cluster software, its resources, updates, sites and clouds.
 parts:
   - of: rhel-9-virtual-domains.guests
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: guests-as-resources, provided: "only the cluster starts, stops and migrates the guests"}
   - of: node-3388681.podman
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - uses: podman-agent
         requires: {not: {some: {nodes: {nodes.os.release: rhel-7}}}}
         caps: not-supported
         failed: The agent podman is not supported on RHEL 7.
         fix: Use the agent docker.
+        examples:
+          holds: [{nodes: [{os: {release: rhel-8}}]}]
+          fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
   - of: article-3388681.docker
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
+    examples:
+      holds: [{cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-7}}]}]
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-7}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}]}
     rules:
       - {uses: docker-agent}
   - of: article-3388681.bundles
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - uses: container-bundles
         caps: technology-preview
         failed: Bundles are only a Technology Preview on RHEL 7, except for Red Hat OpenStack Platform.
         fix: Manage the containers by the resource agent `docker`.
   - of: rhel-10-considerations.removed
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-10}}]}
     rules:
       - {uses: several-location-rules, caps: not-supported, failed: A location constraint has several top-level rules., fix: Make one constraint for each rule.}
       - {uses: rkt-bundles, caps: not-supported, failed: RHEL 10 has no rkt bundles., fix: Replace these resources before the move to RHEL 10.}
@@ -28,9 +41,11 @@ parts:
         failed: RHEL 10 has no resources of the classes upstart and nagios.
         fix: Replace these resources before the move to RHEL 10.
   - of: solution-300953.corosync-only-with-pacemaker
+    example: {cluster: {stack: corosync, service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: corosync-without-pacemaker, caps: not-supported, failed: Corosync runs without Pacemaker., fix: Use the whole High Availability Add-On.}
   - of: production-scope-of-coverage.third-party-software
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}
     rules:
       - uses: self-built-packages
         caps: third-party-part
@@ -41,18 +56,28 @@ parts:
         failed: DRBD is third-party software, which Red Hat does not support.
         fix: Get support for DRBD from its maker, LINBIT, or use shared storage.
   - of: article-3295811.one-stack
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - uses: second-cluster-software
         caps: not-supported
         failed: A second cluster software runs on the nodes beside Pacemaker.
         fix: Give each cluster software machines of its own.
   - of: article-3295811.corosync-and-pacemaker
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-7}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-8}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-7}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-9}}]}
     rules:
       - uses: cman-or-rgmanager
         caps: not-supported
         failed: The cluster uses cman or rgmanager, which RHEL 7 and 8 do not support.
         fix: Build the cluster with corosync and Pacemaker.
   - of: article-6996987.subscriptions
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: ha-subscription, provided: every node also has a subscription for RHEL}
       - uses: no-ha-subscription
@@ -60,9 +85,11 @@ parts:
         failed: Not every node has a subscription for the High Availability Add-On.
         fix: Subscribe every node to the add-on.
   - of: rhel-10-remote-nodes.beyond-32
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: remote-nodes}
   - of: article-2059253.update-outside-the-cluster
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}
     rules:
       - {uses: updating-stopped-nodes, provided: the node is updated only while the cluster is stopped on it}
       - uses: updating-active-nodes
@@ -71,6 +98,7 @@ parts:
         fix: "Stop the cluster on the node first: `pcs cluster stop NODE`."
   # From RHEL 8 on Red Hat has a procedure (article 7012677) that could not be read, so those upgrades are not covered.
   - of: article-2059253.no-upgrade-in-place
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}
     rules:
       - uses: os-upgrade-from
         applies:
@@ -80,20 +108,71 @@ parts:
         caps: not-supported
         failed: The nodes are upgraded in place to another major release.
         fix: Build a new cluster on the later release and move the services to it, or ask Red Hat whether an exception applies.
+        examples:
+          fails:
+            - {uses: {os-upgrade-from: rhel-6}, nodes: [{os: {release: rhel-7}}]}
+            - {uses: {os-upgrade-from: rhel-6}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-7}}]}
+            - {uses: {os-upgrade-from: rhel-6}, nodes: [{os: {release: rhel-8}}]}
+            - {uses: {os-upgrade-from: rhel-7}, nodes: [{os: {release: rhel-8}}]}
+            - {uses: {os-upgrade-from: rhel-7}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-8}}]}
+            - {uses: {os-upgrade-from: rhel-7}, nodes: [{os: {release: rhel-9}}]}
+          not-applicable:
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}, nodes: [{os: {release: rhel-7}}]}
+            - {uses: {os-upgrade-from: rhel-6}}
+            - {uses: {os-upgrade-from: "windows-nt-4.0"}, nodes: [{os: {release: rhel-8}}]}
+            - {uses: {os-upgrade-from: rhel-7}}
+            - {uses: {os-upgrade-from: rhel-7}, nodes: [{os: {release: rhel-7}}]}
   - of: rhel-9-multi-site.booth
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-9}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-9}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-10}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-9}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}]}
     rules:
       - {uses: booth, provided: each site has a cluster of its own}
   - of: article-3069031.booth
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - {uses: booth, provided: each site has a cluster of its own}
   - of: article-27136.two-clusters
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}
+    examples:
+      holds:
+        - {cluster: {service: red-hat-cluster-suite}, nodes: [{os: {release: rhel-6}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-6}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-6}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-8}}]}
     rules:
       - {uses: manual-site-failover, provided: no cluster has nodes at both sites}
   - of: rhel-8-on-aws.addresses
+    example: {cluster: {service: pacemaker}, nodes: [{cloud: aws, os: {release: rhel-8}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{cloud: openstack}, {cloud: aws, os: {release: rhel-8}}]}
+        - {cluster: {service: pacemaker}, nodes: [{cloud: aws, os: {release: rhel-9}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{cloud: aws, os: {release: rhel-8}}]}
+        - {cluster: {service: pacemaker}, nodes: [{cloud: openstack}]}
+        - {cluster: {service: pacemaker}, nodes: [{cloud: aws, os: {release: "windows-nt-4.0"}}]}
     rules:
       - {uses: availability-zones, provided: the zones lie in one region}
       - {uses: aws-overlay-ip, provided: the zones lie in one region}
   - of: powervs-tiebreaker.supported
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-9}, cloud: ibm-power-virtual-server}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-9}, cloud: ibm-power-virtual-server}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-9}, cloud: ibm-power-virtual-server}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-9}, cloud: openstack}]}
     rules:
-      - {uses: powervs-workspaces, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: the zones lie in one region}
-      - {uses: x86-quorum-node, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: that node runs no resources}
+      - {uses: powervs-workspaces, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: the zones lie in one region,
+         examples: {holds: [{nodes: [{os: {minor_release: 4}}]}], not-applicable: [{nodes: [{os: {minor_release: 0}}, {os: {minor_release: 4}}]}]}}
+      - {uses: x86-quorum-node, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: that node runs no resources,
+         examples: {holds: [{nodes: [{os: {minor_release: 4}}]}], not-applicable: [{nodes: [{os: {minor_release: 0}}, {os: {minor_release: 4}}]}]}}

@@ -2,6 +2,18 @@
 # Each rule that can fail reads one table, so that it names the right day. The lists are the minor releases for which offers have days.
 parts:
   - of: rhel-roadmap.last-days
+    example: {nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
+    examples:
+      holds:
+        - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
+        - {nodes: [{os: {release: rhel-9, minor_release: 0, extended_support: eus}}]}
+        - {nodes: [{os: {release: rhel-10, minor_release: 0, extended_support: eus}}]}
+        - {cluster: {service: none}, nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: extended-security-updates}}]}
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: update-services-for-sap}}]}
+      not-applicable:
+        - {nodes: [{os: {minor_release: 0, extended_support: eus, release: "windows-nt-4.0"}}]}
+        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-8, extended_support: extended-security-updates}}]}
+        - {nodes: [{os: {release: rhel-8, extended_support: eus, minor_release: none}}]}
     rules:
       - uses: minor-release-fixes
         id: by-itself
@@ -15,6 +27,25 @@ parts:
         caps: no-more-fixes
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, ended[ on {end}]."
         fix: Update to the latest minor release, or ask Red Hat whether it still sells EUS or the Update Services for SAP for this one.
+        examples:
+          holds:
+            - {}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: none, minor_release: 1}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 1}}]}
+          unknown:
+            - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {extended_support: extended-security-updates, minor_release: 1}}]}
+          not-applicable:
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 1}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 2}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 4}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 6}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 8}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-10}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 2}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 4}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 6}}]}
+            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 8}}]}
       - uses: minor-release-fixes
         id: eus
         applies:
@@ -27,6 +58,24 @@ parts:
         caps: no-more-fixes
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, with EUS ended[ on {end}]."
         fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this one.
+        examples:
+          holds:
+            - {nodes: [{os: {minor_release: 1}}]}
+            - {nodes: [{os: {minor_release: 2}}]}
+            - {nodes: [{os: {minor_release: 4}}]}
+            - {nodes: [{os: {minor_release: 6}}]}
+            - {nodes: [{os: {minor_release: 8}}]}
+            - {nodes: [{os: {release: rhel-9}}]}
+            - {nodes: [{os: {release: rhel-10}}]}
+            - {nodes: [{os: {release: rhel-9, minor_release: 2}}]}
+            - {nodes: [{os: {release: rhel-9, minor_release: 4}}]}
+            - {nodes: [{os: {release: rhel-9, minor_release: 6}}]}
+            - {nodes: [{os: {release: rhel-9, minor_release: 8}}]}
+          unknown: [{nodes: [{os: {extended_support: extended-security-updates}}, {os: {minor_release: 1}}]}]
+          not-applicable:
+            - {cluster: {service: none}, nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
+            - {}
+            - {nodes: [{os: {minor_release: 1, release: rhel-9}}]}
       # This offer ends last; after that it does not matter what was bought.
       - uses: minor-release-fixes
         id: update-services-for-sap
@@ -40,6 +89,25 @@ parts:
         caps: no-more-fixes
         failed: "The last fixes for {nodes.os.release}, {nodes.os.minor_release}, those of the Update Services for SAP, ended[ on {end}]."
         fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this one.
+        examples:
+          holds:
+            - {nodes: [{os: {minor_release: 1, extended_support: update-services-for-sap}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 2}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 4}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 6}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 8}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, release: rhel-9}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, release: rhel-10}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, release: rhel-9, minor_release: 2}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, release: rhel-9, minor_release: 4}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, release: rhel-9, minor_release: 6}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, release: rhel-9, minor_release: 8}}]}
+          unknown:
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {extended_support: update-services-for-sap, minor_release: 1}}]}
+          not-applicable:
+            - {cluster: {service: none}, nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap}}]}
+            - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 1, release: rhel-9}}]}
       # While the minor release gets fixes by itself, what was bought only moves the last day.
       - uses: minor-release-fixes
         id: current
@@ -54,3 +122,5 @@ parts:
         caps: no-more-fixes
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, ended."
         fix: Update to the latest minor release.
+        examples:
+          holds: [{}]

@@ -1,5 +1,6 @@
 parts:
   - of: lifekeeper-upgrade.same-version
+    example: {cluster: {service: lifekeeper}}
     rules:
       - uses: different-lifekeeper-versions
         caps: not-certified

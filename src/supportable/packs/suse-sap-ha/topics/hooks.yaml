@@ -1,28 +1,49 @@
 parts:
   - of: sap-ha-support.hooks
+    example: {cluster: {service: pacemaker}, workload: {product: sap-hana}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: no-hana-provider-hook
         caps: non-supported
         failed: The HA/DR provider hook is missing.
         fix: Configure the hook of the resource agents in SAP HANA.
-      - {uses: sushanasr-hook, applies: {workload.hana_agents: sap-hana-sr-angi}}
-      - {uses: saphanasr-hook, applies: {workload.hana_agents: sap-hana-sr, workload.topology: scale-up-system-replication}}
-      - {uses: saphanasr-multi-target-hook, applies: {workload.hana_agents: sap-hana-sr, workload.topology: scale-out-system-replication}}
+      - {uses: sushanasr-hook, applies: {workload.hana_agents: sap-hana-sr-angi},
+         examples: {holds: [{workload: {hana_agents: sap-hana-sr-angi}}]}}
+      - {uses: saphanasr-hook, applies: {workload.hana_agents: sap-hana-sr, workload.topology: scale-up-system-replication},
+         examples: {holds: [{workload: {hana_agents: sap-hana-sr, topology: scale-up-system-replication}}], not-applicable: [{workload: {topology: scale-up-system-replication, hana_agents: sap-hana-sr-angi}}, {workload: {hana_agents: sap-hana-sr, topology: single-copy-cluster}}]}}
+      - {uses: saphanasr-multi-target-hook, applies: {workload.hana_agents: sap-hana-sr, workload.topology: scale-out-system-replication},
+         examples: {holds: [{workload: {hana_agents: sap-hana-sr, topology: scale-out-system-replication}}], not-applicable: [{workload: {topology: scale-out-system-replication, hana_agents: sap-hana-sr-angi}}, {workload: {hana_agents: sap-hana-sr, topology: single-copy-cluster}}]}}
   - of: sap-ha-support.further-hooks
+    example: {cluster: {service: pacemaker}, workload: {product: sap-hana}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: no-suscostopt-hook
         applies: {workload.hana_scenario: cost-optimised}
         caps: non-supported
         failed: A cost-optimised system lacks the hook susCostOpt.py.
         fix: Configure this hook on the secondary.
+        examples:
+          fails: [{workload: {hana_scenario: cost-optimised}}]
       - uses: suschksrv-hook
         requires: {workload.hana_scenario: performance-optimised}
         caps: non-supported
         failed: A cost-optimised system uses the hook susChkSrv.py.
         fix: Do without this hook.
+        examples:
+          holds: [{workload: {hana_scenario: performance-optimised}}]
+          fails: [{workload: {hana_scenario: cost-optimised}}]
       - {uses: sustkover-hook}
-      - {uses: suscostopt-hook, applies: {workload.hana_scenario: cost-optimised}}
+      - {uses: suscostopt-hook, applies: {workload.hana_scenario: cost-optimised},
+         examples: {holds: [{workload: {hana_scenario: cost-optimised}}]}}
   - of: hana-scale-up-guide.angi-from-sps05
+    example: {cluster: {service: pacemaker}, workload: {product: sap-hana, hana_agents: sap-hana-sr-angi}, nodes: [{os: {release: sles-15}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, workload: {product: sap-hana, hana_agents: sap-hana-sr-angi}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-15}}]}
+        - {cluster: {service: pacemaker}, workload: {product: sap-hana, hana_agents: sap-hana-sr-angi}, nodes: [{os: {release: sles-16}}]}
+      not-applicable:
+        - {workload: {hana_agents: sap-hana-sr-angi}, cluster: {service: mscs}}
+        - {cluster: {service: pacemaker}, workload: {hana_agents: sap-hana-sr-angi, product: exchange-server}, nodes: [{os: {release: sles-15}}]}
+        - {cluster: {service: pacemaker}, workload: {product: sap-hana, hana_agents: sap-hana-sr-angi}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: pacemaker}, workload: {product: sap-hana, hana_agents: sap-hana-sr}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: hana-before-sps05
         caps: non-supported

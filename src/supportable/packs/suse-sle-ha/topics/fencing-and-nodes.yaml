@@ -1,43 +1,78 @@
 # Fencing, SBD, quorum, the nodes and their sites.
 parts:
   - of: doc-sleha-sbd.softdog
+    example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: softdog, provided: no hardware watchdog is available}
   - of: sle-ha-12-sbd.softdog
+    example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: softdog, provided: no hardware watchdog is available}
   - of: ha-16-requirements.hardware-watchdog
+    example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: sles-16}}]}
     rules:
       - {uses: softdog, provided: a hardware watchdog replaces softdog before production}
   - of: doc-sleha-sbd.shared-between-clusters
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: shared-sbd-device, provided: at most 255 nodes share the device}
   - of: ha-16-sbd.shared-between-clusters
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
       - {uses: shared-sbd-device, provided: at most 255 nodes share the device}
   - of: doc-sleha-sbd.multipath
+    example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: sbd-multipath}
   - of: ha-16-sbd.diskless
+    example: {cluster: {service: pacemaker, sbd: true, sbd_devices: 0, watchdog_fencing: true}, nodes: [{os: {release: sles-16}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker, sbd: true, sbd_devices: 0, watchdog_fencing: true}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-16}}]}
+      not-applicable:
+        - {cluster: {sbd: true, sbd_devices: 0, watchdog_fencing: true, service: mscs}}
+        - {cluster: {service: pacemaker, sbd: true, sbd_devices: 0, watchdog_fencing: true}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: pacemaker, watchdog_fencing: false}, nodes: [{os: {release: sles-16}}]}
+        - {cluster: {service: pacemaker, sbd_devices: 0, watchdog_fencing: true, sbd: false}, nodes: [{os: {release: sles-16}}]}
+        - {cluster: {service: pacemaker, sbd: true, watchdog_fencing: true, sbd_devices: 1}, nodes: [{os: {release: sles-16}}]}
     rules:
       - {uses: cluster-without-shared-disks}
   - of: doc-sleha-sbd.diskless
+    example: {cluster: {service: pacemaker, sbd: true, sbd_devices: 0, watchdog_fencing: true}, nodes: [{os: {release: sles-15}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker, sbd: true, sbd_devices: 0, watchdog_fencing: true}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-15}}]}
+      not-applicable:
+        - {cluster: {sbd: true, sbd_devices: 0, watchdog_fencing: true, service: mscs}}
+        - {cluster: {service: pacemaker, sbd: true, sbd_devices: 0, watchdog_fencing: true}, nodes: [{os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: pacemaker, watchdog_fencing: false}, nodes: [{os: {release: sles-15}}]}
+        - {cluster: {service: pacemaker, sbd_devices: 0, watchdog_fencing: true, sbd: false}, nodes: [{os: {release: sles-15}}]}
+        - {cluster: {service: pacemaker, sbd: true, watchdog_fencing: true, sbd_devices: 1}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: stonith-watchdog-timeout-seconds
         applies: {uses.stonith-watchdog-timeout-seconds: 0}
         caps: requirement-not-met
         failed: SBD runs without a disk, and stonith-watchdog-timeout is 0.
         fix: Set it to at least twice SBD_WATCHDOG_TIMEOUT.
+        examples:
+          fails: [{uses: {stonith-watchdog-timeout-seconds: 0}}]
       - uses: sbd-watchdog-timeout-seconds
         applies: {cluster.quorum_devices: 1}
         requires: {uses.sbd-watchdog-timeout-seconds: {above: 30}}
         caps: requirement-not-met
         failed: SBD_WATCHDOG_TIMEOUT does not exceed the 30 seconds that QDevice waits by default.
         fix: Set it to 35, for example.
+        examples:
+          holds: [{uses: {sbd-watchdog-timeout-seconds: 31}, cluster: {quorum_devices: 1}}]
+          fails:
+            - {uses: {sbd-watchdog-timeout-seconds: 0}, cluster: {quorum_devices: 1}}
+            - {uses: {sbd-watchdog-timeout-seconds: 30}, cluster: {quorum_devices: 1}}
   - of: doc-sleha-sbd.delays
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: fencing-delay}
   - of: doc-sleha-fencing.kdump
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: fence-kdump, provided: a real fencing device other than SBD follows it}
       - uses: fence-kdump-with-sbd
@@ -49,56 +84,92 @@ parts:
         failed: fence_kdump has no real fencing device behind it.
         fix: Add a power device such as IPMI as the second level of fencing.
   - of: doc-sleha-qdevice.server
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: shared-quorum-server, provided: each cluster has a name of its own}
       - {uses: same-cluster-name, caps: requirement-not-met, failed: Clusters of the same name share a QNetd server., fix: Give each a name of its own.}
   - of: ha-16-qdevice.server
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
       - {uses: shared-quorum-server, provided: each cluster has a name of its own}
   - of: doc-sleha-channels.unicast-in-clouds
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}, cloud: aws}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-15}, cloud: aws}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}, cloud: azure}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}, cloud: google-cloud}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{cloud: aws}]}
+        - {cluster: {service: pacemaker}, nodes: [{cloud: aws, os: {release: "windows-nt-4.0"}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}, cloud: openstack}]}
     rules:
       - {uses: corosync-multicast, caps: requirement-not-met, failed: Corosync uses multicast in a public cloud., fix: Use unicast.}
   - of: doc-sleha-requirements.remote-nodes
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: remote-nodes}
   - of: doc-sleha-requirements.different-hardware
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: different-hardware}
       - {uses: mixed-architectures, caps: not-supported, failed: The nodes have different processor architectures., fix: Use one architecture for all nodes.}
   - of: ha-16-requirements.different-hardware
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
       - {uses: different-hardware}
       - {uses: mixed-architectures, caps: not-supported, failed: The nodes have different processor architectures., fix: Use one architecture for all nodes.}
   - of: doc-sleha-requirements.interface-names
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
+    examples:
+      holds: [{cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-15}}]}]
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: sles-15}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - uses: different-interface-names
         caps: requirement-not-met
         failed: The network interfaces have different names on the nodes.
         fix: Give them the same names on all nodes.
   - of: doc-sleha-requirements.time
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: no-time-synchronisation
         caps: requirement-not-met
         failed: The nodes do not synchronise their time.
         fix: Let them use an NTP server outside the cluster.
   - of: doc-sleha-requirements.sudo
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15, service_pack: 7}}]}
+    examples:
+      holds:
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-15, service_pack: 7}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15, service_pack: 8}}]}
+      not-applicable:
+        - {cluster: {service: mscs}, nodes: [{os: {release: sles-15, service_pack: 7}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
+        - {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15, service_pack: 0}}]}
     rules:
       - {uses: sudo-user}
   - of: doc-sleha-concepts.scenarios
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: physical-and-virtual-nodes, provided: SUSE lists the hypervisor}
       - {uses: active-active-resources}
       - {uses: booth}
   - of: ha-16-overview.hybrid
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
       - {uses: physical-and-virtual-nodes, provided: SUSE lists the hypervisor}
   - of: sle-ha-12-concepts.hybrid
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: physical-and-virtual-nodes, provided: SUSE lists the hypervisor}
   - of: sle-ha-12-concepts.geo-extension
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: booth, provided: you have the extension for Geo clustering}
   - of: doc-sleha-geo.arbitrator
+    example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: booth-arbitrator}
       - {uses: no-booth-arbitrator, unless_uses: automatic-site-failover, provided: "the tickets are moved by hand, or the number of sites is odd"}
