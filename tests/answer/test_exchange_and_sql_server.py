@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
-from supportable.ask.practices.sql_server_releases import UPGRADES
 
 from shipped import shipped_packs
 from supportable import Advisor
@@ -84,13 +85,18 @@ def test_an_ended_service_pack_of_windows_names_its_day(pack, day, end):
     assert any(end in one.text for one in found.findings)
 
 
-@pytest.mark.parametrize("year", UPGRADES)
+@pytest.mark.parametrize("year", ["2016", "2017", "2019", "2022", "2025"])
 def test_upgrades_are_answered_as_their_clause_says(year):
     """The releases that an upgrade may start from are those in the sentence that is cited for it."""
     says = next(one.says for pack in shipped_packs() for one in pack.clauses if one.id == f"sql-server-{year}-upgrades.in-place")
-    *others, last = (f"{old} SP{pack}" if pack else old for old, pack in UPGRADES[year].items())
+    sources = re.findall(r"20\d\d(?: R2)?(?: SP\d)?", says.partition(" over ")[2].partition(".")[0])
 
-    assert f"over {', '.join(others)} and {last}" in says
+    def status(source):
+        return Advisor().ask(f"Can I upgrade SQL Server {source} in place to SQL Server {year}?", as_of="2025-12-01").answer.status
+
+    assert len(sources) >= 4
+    assert [source for source in sources if status(source) == "unsupported"] == []
+    assert status("2005") == "unsupported"
 
 
 @pytest.mark.parametrize(("release", "system", "update"), [("2016", "Windows Server 2016", 24), ("2019", "Windows Server 2022", 16)])

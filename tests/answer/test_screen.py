@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from supportable.ask.hearing import deployment_of_words
 
 from supportable.advisor import Advice, Advisor
 from supportable.answer.hints import how_to_find
+from supportable.ask.reading import deployment_of_words
 from supportable.evidence.read import read_files
 from supportable.facts.deployment import Deployment
 

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
-from supportable.ask.windows_words import above
 
 from supportable import Advisor
 
@@ -58,15 +55,6 @@ def test_the_release_of_a_host_counts_outside_azure_only():
 def test_five_nodes_share_disks_on_vsphere():
     """More nodes with shared disks on vSphere than its guide names have limited support."""
     assert [answer({"shared_storage": "rdm-physical"}, VSPHERE, size=size).status for size in (5, 6)] == ["supported", "limited"]
-
-
-@pytest.mark.parametrize("limit", [1, 9, 64, 240, 400, 1024])
-def test_the_words_for_more_than_a_limit_begin_right_behind_it(limit):
-    """A number is above a limit as arithmetic has it, with or without a comma."""
-    words = re.compile(above(limit))
-
-    for number in (*range(1, 1200), 99_999):
-        assert {bool(words.fullmatch(one)) for one in (str(number), f"{number:,}")} == {number > limit}
 
 
 @pytest.mark.parametrize(

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from supportable.ask.hearing import deployment_of_words
 
 from supportable.answer.parts import Asked
+from supportable.ask.reading import deployment_of_words
 from supportable.ask.start_file import start_file
 from supportable.evidence.read import read_evidence
 

@@ -7,11 +7,13 @@ from typing import NamedTuple
 
 from supportable.answer.coverage import Judged
 from supportable.answer.parts import Assumed, Fine
+from supportable.answer.sentences import Places
 from supportable.answer.settle import Settled
 from supportable.evidence.names import name_of
 from supportable.facts.fields import FIELDS, topics_in
 from supportable.policy.clauses import fields_read
 from supportable.policy.compile import FALSE, TRUE
+from supportable.policy.sayings import places_of
 from supportable.policy.topics import topics_of
 
 
@@ -37,7 +39,7 @@ def topic_results(settled: Settled) -> TopicResults:
         fine=tuple(map(fine_of, allowed)),
         conditions=conditions_of(allowed),
         lacking=tuple(field for topic in sorted(waiting) for field in waiting[topic]),
-        not_covered=tuple((_question(topic, settled), (topic,)) for topic in sorted(stated - decided - waiting.keys())),
+        not_covered=tuple(_question(topic, settled) for topic in sorted(stated - decided - waiting.keys())),
     )
 
 
@@ -68,6 +70,9 @@ def _missing(judged: Judged, settled: Settled) -> list[str]:
     return [] if judged.code in (TRUE, FALSE) else [read.field for read in (*applies.missing, *requires.missing)]
 
 
-def _question(topic: str, settled: Settled) -> str:
-    value = settled.deployment.values.get(topic, True)
-    return f"Is this supported here: {FIELDS[topic].meaning}{'' if value is True else f', {name_of(topic, value)}'}?"
+def _question(topic: str, settled: Settled) -> tuple[str, tuple[str, ...]]:
+    """Return the question about a topic that no clause answers, and the fields that it is about."""
+    field, value = FIELDS[topic], settled.deployment.values.get(topic, True)
+    if own := Places("", settled.deployment).fill(field.question):
+        return own, (topic, *places_of(field.question))
+    return f"Is this supported here: {field.meaning}{'' if value is True else f', {name_of(topic, value)}'}?", (topic,)

@@ -98,4 +98,5 @@ def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
     like = optional_text(entry, "like") or ""
     if like and like not in FIELDS:
         problems.say(f"unknown field `{like}`", place_of(entry, "like"), near(like, FIELDS, "name the field whose values the topic takes"))
-    return Field(USES + key.text, kind, text_of(entry, "name", problems), ASK, like=like if like in FIELDS else "")
+    name, question = text_of(entry, "name", problems), optional_text(entry, "question") or ""
+    return Field(USES + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question)

@@ -23,9 +23,16 @@ def check(pack: Pack, place: Place, examples: bool = True) -> list[Problem]:
         *_check_names(pack, place),
         *_check_matrices(pack, place),
         *(one for clause in pack.clauses for one in _check_clause(clause, pack, examples)),
-        *(one for clause in all_topic_clauses(pack) for one in _check_clause(clause, pack, examples=False)),
+        *_check_topic_rules(pack),
         *_check_topics(pack),
     ]
+
+
+def _check_topic_rules(pack: Pack) -> Iterator[Problem]:
+    """The examples of a rule take their day from the example of its group."""
+    for rule, clause in zip(pack.topic_rules, all_topic_clauses(pack), strict=True):
+        dated = rule.group and rule.group.example and rule.group.example.as_of
+        yield from _check_clause(clause._replace(examples=()) if dated else clause, pack, examples=False)
 
 
 def _check_topics(pack: Pack) -> Iterator[Problem]:

@@ -2,7 +2,9 @@
 
 topics:
   # No rule allows this topic, so the answer is "not covered". The packs of such makers imply it where they are silent.
-  support-by-the-platform-maker: {name: "this system, according to the maker of its hypervisor or cluster software"}
+  support-by-the-platform-maker:
+    name: support by the maker of the hypervisor or cluster software
+    question: "Does the maker of {nodes.hypervisor|cluster.service|the platform} support this?"
 
 phrases:
   - say: ["as cluster (service|manager|software)", "(instead|in place) of ({cluster.service=mscs}|{cluster.service=pacemaker})"]

@@ -37,6 +37,8 @@ phrases:
       - "{=(file server|mailbox|clustered!|cluster)} role"
       - "(supported together|together with|for dr|another year|one another)"
       - "(dell [emc]|lenovo|poweredge|proliant|thinksystem|primergy|pure storage|netapp|nimble|3par|powerstore) [(poweredge|proliant|thinksystem)] [(r|dl|sr|rx) {version} [(s|xd|xs)]] [gen {version}]"
+      - "(would|will) not {=support this}"
+      - "hpe [(proliant|servers!)] [dl {version} [s]] {!serviceguard}"
     sets: {}
     weak: true
   - {say: ["(instead of|rather than|in place of|as opposed to|statt) [(using|on)] ({workload.release}|{workload.product}|{nodes.os.release}|{nodes.hypervisor}|{nodes.cloud}|{workload.topology}|{workload.edition})"], sets: {}}

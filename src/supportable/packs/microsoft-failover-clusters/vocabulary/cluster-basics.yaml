@@ -50,6 +50,7 @@ topics:
     also: ["(cno|[cluster] (name|computer) (object|account))"]
 
 phrases:
+  - {say: ["ntlm [is] [still] enabled"], when: {cluster.service: mscs}, sets: {}}
   - say: ["(workgroup|arbeitsgruppe)", "<no> (active directory|ad|domain) {!controller}", "(domain|ad) (less|independent|free)", "(domainless|adless)", "not joined to [any] (ad|active directory|domain)", "(not|non) domain-joined", "non (domain|ad)", joined to no domain]
     clustered: true
     when: {cluster.service: [mscs, none], nodes.os.release: {none_of: [rhel-7, rhel-8, rhel-9, rhel-10, sles-12, sles-15, sles-16]}}

@@ -30,7 +30,7 @@ topics:
   witness-disk-fat: {name: a witness disk formatted with FAT, phrases: ["(fat|exfat) [32]"], near: [<disk-witness>]}
   witness-disk-with-data:
     name: other data on the witness disk
-    phrases: ["<content> {=~ (on|onto|in|to) ~ <disk-witness>}", "{=<disk-witness> ~ (hold|host|contain|keep|store|carry|for|with|be) ...} <content>", "<content> {=and (witness|quorum) ... (same|one) <disk>}", "<content> {=<disk> ~ as ~ <disk-witness>}"]
+    phrases: ["<content> {=~ (on|onto|in|to) ~ <disk-witness>}", "{=<disk-witness> ~ (hold|host|contain|keep|store|carry|for|with|be) ...} <content>", "<content> {=and (witness|quorum) ...} (same|one) <disk>", "<content> {=<disk> ~ as ~ <disk-witness>}"]
     unless: ["<no> [other] <content>"]
   witness-disk-with-letter: {name: a drive letter on the witness disk, phrases: ["(with|has|have|assign|give) [it] drive letter"], near: [<disk-witness>]}
   witness-disk-mb:

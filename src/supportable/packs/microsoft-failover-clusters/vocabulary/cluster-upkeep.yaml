@@ -121,6 +121,7 @@ phrases:
   - say: ["{={nodes.os.release=windows} to {nodes.os.release=windows}} to {nodes.os.release=windows}"]
     near: ["(consecutive|successive|two [rolling] (step|hop|upgrade)|twice|one (version|release) at time)"]
     unless: ["(same time|at once|skip)"]
+    also: [two]
     sets: {}
 
 pairs:

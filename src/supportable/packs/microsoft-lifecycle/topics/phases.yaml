@@ -8,7 +8,8 @@ parts:
         failed: "Mainstream support for {workload.release} ended[ on {end}]."
         fix: For more than security updates and paid support, move to a newer release.
         examples:
-          holds: [{}]
+          holds: [{as_of: 2008-01-01}]
+          fails: [{as_of: 2026-12-18}]
   - of: microsoft-lifecycle-data.windows-mainstream
     example: {nodes: [{os: {release: windows-server-2003}}]}
     examples:
@@ -29,8 +30,8 @@ parts:
         failed: "Mainstream support for {nodes.os.release} ended[ on {end}]."
         fix: For more than security updates and paid support, move to a newer release.
         examples:
-          holds: [{}]
-          fails: [{nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
+          holds: [{as_of: 2026-01-01, nodes: [{os: {release: windows-server-2022, service_pack: 0}}]}]
+          fails: [{as_of: 2026-01-01, nodes: [{os: {release: windows-server-2019, service_pack: 0}}, {os: {release: windows-server-2022, service_pack: 0}}]}]
   - of: endoflife-windows-server.windows-mainstream
     example: {nodes: [{os: {release: windows-server-2025}}]}
     examples:
@@ -42,5 +43,5 @@ parts:
         failed: "Mainstream support for {nodes.os.release} ended[ on {end}]."
         fix: For more than security updates and paid support, move to a newer release.
         examples:
-          holds: [{}]
-          fails: [{nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
+          holds: [{as_of: 2026-12-18}]
+          fails: [{as_of: 2030-01-01}, {as_of: 2026-12-18, nodes: [{os: {release: windows-server-2019}}, {}]}]

@@ -12,5 +12,6 @@ parts:
     rules:
       - {uses: aos-maintenance}
   - of: endoflife-nutanix-aos.past-maintenance
+    example: {as_of: 2026-12-18, nodes: [{hypervisor: nutanix-ahv, nutanix_aos_version: "7.3"}]}
     rules:
       - {uses: aos-maintenance, caps: past-maintenance, failed: This release of AOS is past its End of Maintenance., fix: Upgrade AOS.}

@@ -2,7 +2,7 @@
 # Each rule that can fail reads one table, so that it names the right day. The lists are the minor releases for which offers have days.
 parts:
   - of: rhel-roadmap.last-days
-    example: {nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
+    example: {as_of: 2019-06-01, nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
     examples:
       holds:
         - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
@@ -28,6 +28,7 @@ parts:
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, ended[ on {end}]."
         fix: Update to the latest minor release, or ask Red Hat whether it still sells EUS or the Update Services for SAP for this one.
         examples:
+          fails: [{as_of: 2026-12-18}]
           holds:
             - {}
             - {cluster: {service: none}, nodes: [{os: {extended_support: none, minor_release: 1}}]}
@@ -59,6 +60,7 @@ parts:
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, with EUS ended[ on {end}]."
         fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this one.
         examples:
+          fails: [{as_of: 2026-12-18, nodes: [{os: {minor_release: 2}}]}]
           holds:
             - {nodes: [{os: {minor_release: 1}}]}
             - {nodes: [{os: {minor_release: 2}}]}
@@ -90,6 +92,7 @@ parts:
         failed: "The last fixes for {nodes.os.release}, {nodes.os.minor_release}, those of the Update Services for SAP, ended[ on {end}]."
         fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this one.
         examples:
+          fails: [{as_of: 2026-12-18, nodes: [{os: {minor_release: 2, extended_support: update-services-for-sap}}]}]
           holds:
             - {nodes: [{os: {minor_release: 1, extended_support: update-services-for-sap}}]}
             - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 2}}]}
@@ -113,7 +116,7 @@ parts:
         id: current
         applies: {some: {nodes: {in_matrix: rhel-roadmap.standard}}}
         requires:
-          some:
+          every:
             nodes:
               any:
                 - {in_matrix: rhel-roadmap.standard}
@@ -124,3 +127,4 @@ parts:
         fix: Update to the latest minor release.
         examples:
           holds: [{}]
+          fails: [{as_of: 2020-01-01, nodes: [{os: {minor_release: 1}}, {os: {minor_release: 0, extended_support: none}}]}]
