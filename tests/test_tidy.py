@@ -66,6 +66,7 @@ def imports(tree: ast.AST):
 OUTER_FOLDERS = ("cli", "evidence/collectors", "fleet/engines", "fleet/inventory", "fleet/output", "serve")
 OUTER = {
     "": "__init__ advisor checking",
+    "ask": "phrase_index",
     "authoring": "catalogue_files checkouts imports keeping life_cycle_files lint new packs schemas updating work_lists",
     "case": "casework evidence judging packets rehearsing reports reproduction",
     "case/stores": "places postgresql sqlite",
@@ -78,8 +79,8 @@ OUTER = {
     "language": "words",
     "pages": "html",
     "plan": "apply make maxsat",
-    "policy": "cache cache_files load pack_copies pack_files pack_revisions pack_writing packs parse_vocabulary question updates "
-    "vocabularies",
+    "policy": "cache cache_files load pack_copies pack_files pack_revisions pack_writing packs parse_phrases "
+    "parse_vocabulary question updates vocabularies",
     "report": "sarif",
     "search": "index vectors",
     "timeline": "make",
