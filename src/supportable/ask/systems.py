@@ -13,7 +13,7 @@ from supportable.answer.ground import ground_of
 from supportable.answer.headline import headline
 from supportable.answer.looks import Memory
 from supportable.answer.make import answer_of
-from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer
+from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer, Assumed
 from supportable.answer.unreleased import is_early
 from supportable.answer.whatever import ANY_APPLICATION, PRODUCT, with_fact
 from supportable.ask.combining import REFUSED, of_candidates, of_releases
@@ -22,7 +22,7 @@ from supportable.ask.normalising import family_name
 from supportable.ask.which import product_on_system
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, deployment_of, derive
-from supportable.facts.fact import ABSENT, ASKED, Source
+from supportable.facts.fact import ABSENT, ASKED, Source, Words
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.compile import Compiled
 from supportable.policy.question import Question
@@ -34,6 +34,9 @@ RELEASES_MAX = 5
 """So many releases of a family are tried together, the newest first; older ones only where those decide nothing."""
 SIZES = (2, 3)
 """Two nodes have rules of their own, and odd and even numbers differ in their votes."""
+NO_APPLICATION = Assumed(
+    text="no application that has rules of its own", fields=(PRODUCT,), value=ANY_APPLICATION, ask=False, why="It would have been named."
+)
 
 
 class Engine:
@@ -79,11 +82,10 @@ class Engine:
             found = self._over_releases(deployment, RELEASE, releases, candidates)
             return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _is_alike(found, answer) else answer
         waiting = {field for asked in answer.questions for field in asked.fields} if answer.status != SUPPORTED else set()
-        # An application that has rules of its own would have been named.
         if answer.status == OPEN and PRODUCT in waiting and PRODUCT not in deployment.facts:
             found = self.meant(with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED), candidates)
             if found.status in REFUSED:
-                return found
+                return found._replace(assumed=(*found.assumed, NO_APPLICATION))
         unknown = (field for field in candidates if field in waiting and not _is_known(field, deployment))
         field = next(unknown, None) if answer.status == OPEN else None
         if field is None:
@@ -148,6 +150,12 @@ class Engine:
         if each[0].findings[0].clause not in shared:
             return unanswered
         return each[0]._replace(findings=tuple(finding for finding in each[0].findings if finding.clause in shared), about=SEVERAL)
+
+
+def without_special_application(deployment: Deployment) -> Deployment:
+    """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
+    implied = Words("no application named", NO_APPLICATION.text, ((PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
+    return with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED)._replace(words=(*deployment.words, implied))
 
 
 def _is_alike(found: Answer, unanswered: Answer) -> bool:

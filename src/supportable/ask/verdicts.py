@@ -14,7 +14,7 @@ from supportable.ask.life_cycle import life_cycle
 from supportable.ask.lookups import most_nodes, product_alone
 from supportable.ask.next_question import rule_waiting_for
 from supportable.ask.reading import Parsed, System
-from supportable.ask.systems import RELEASE, Engine
+from supportable.ask.systems import NO_APPLICATION, RELEASE, Engine, without_special_application
 from supportable.ask.which import which
 from supportable.evidence.names import issuer_called
 from supportable.evidence.plain_values import Answers, with_answers
@@ -53,7 +53,10 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
         answer = answer._replace(headline=f"{answer.headline}{'' if answer.headline.endswith('?') else '.'} Not judged: {others}")
     if parsed.day:
         answer = answer._replace(headline=f"As of {day_in_words(parsed.day)}: {answer.headline}")
-    return engine.judged(systems[0].deployment)._replace(answer=answer._replace(understood=(*answer.understood, *parsed.remarks)))
+    deployment = systems[0].deployment
+    if NO_APPLICATION in answer.assumed:
+        deployment = without_special_application(deployment)
+    return engine.judged(deployment)._replace(answer=answer._replace(understood=(*answer.understood, *parsed.remarks)))
 
 
 def _addressed(text: str, involved: Sequence[str]) -> str | None:

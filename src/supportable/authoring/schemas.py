@@ -239,7 +239,7 @@ def _head() -> Schema:
     meaning = {**_list(_object(means, ("party", "modality", "act"))), "description": "what the grade means for the parties of a case"}
     properties["tiers"] = {**_list(_object({**tier, "means": meaning}, tuple(tier))), "description": "best first"}
     properties["documents"] = _list(_object(document, needed))
-    return _object(properties, tuple(properties))
+    return _object(properties, tuple(key for key in properties if key != "life_cycle"))
 
 
 def _vocabulary() -> Schema:
