@@ -29,7 +29,7 @@ def faults_of(case):
     if released and released["status"] not in STATUS["open"] and (answer.status != released["status"]) != (question in CHANGED):
         yield f"is {answer.status}, was {released['status']}, and {'is' if question in CHANGED else 'is not'} in changed.yaml"
     shown = [*(finding.rule for finding in answer.findings), *(rule.clause for rule in answer.passages)]
-    if question in CHANGED and CHANGED[question] not in list(dict.fromkeys(shown))[:3]:
+    if CHANGED.get(question) and CHANGED[question] not in list(dict.fromkeys(shown))[:3]:
         yield f"does not show {CHANGED[question]} among {shown[:3]}"
     if (answer.kind, answer.about) == ("verdict", "system"):
         kept = read_files({"kept.yaml": advice.deployment_file().encode()})

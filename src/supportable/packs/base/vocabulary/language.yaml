@@ -58,7 +58,7 @@ phrases:
 
   - {say: ["{!one!} {number} [x] <counted> <machine> {!{year}}"], sets: {nodes: $1}}
   - {say: ["{!one!} {number} [x] <counted> <vm>"], sets: {nodes: $1, nodes.virtual: true}, weak: true}
-  - {say: ["{number} x {=({nodes.os.release}|dell|hpe|lenovo|fujitsu)}"], sets: {nodes: $1}, weak: true}
+  - {say: ["{number} x {={nodes.os.release}}", "{number} [x] {=(dell|hpe|lenovo|fujitsu)}"], sets: {nodes: $1}, weak: true}
   - {say: ["{number} x {=...} and {number} x", "{number} <node> (and|plus) {number} <node>"], sets: {nodes: $1 + $2}}
   - say: ["{number} <counted> <machine> <there> (,|[,] and|plus) {number} <there>"]
     sets: {nodes.in_the_end: $1 + $2, cluster.geographically_dispersed: true}

@@ -68,6 +68,10 @@ topics:
     name: a cluster name object of a DAG that is not pre-staged
     phrases: ["<no> pre-stage"]
     also: ["(cno|[cluster] name object|computer (account|object))"]
+  dag-name:
+    name: a name for a DAG
+    phrases: ["(call|name) {=[(my|our)] ~ {workload.topology=database-availability-group}}"]
+    unless: ["(char|character)"]
   dag-name-length:
     name: characters in the name of a DAG
     kind: integer

@@ -152,7 +152,7 @@ phrases:
 
   # A SAN that is named with the pool lies below it, unless the question puts it beside the pool.
   - say: [<any-san>]
-    when: {cluster.storage_spaces_direct: true, not: {nodes.virtual: true}}
+    when: {cluster.storage_spaces_direct: true, any: [{not: {nodes.virtual: true}}, {workload.product: hyper-v}]}
     near: ["{=(<s2d> ... <any-san>|<any-san> ... <s2d>)}"]
     unless: [<beside>, <given-up>, <witness>, quorum, boot, "(and|plus|attach|connect|add) {names} <san>", "<san> and <s2d>"]
     sets: {cluster.san_in_pool: true}

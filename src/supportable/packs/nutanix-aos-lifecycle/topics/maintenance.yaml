@@ -13,5 +13,7 @@ parts:
       - {uses: aos-maintenance}
   - of: endoflife-nutanix-aos.past-maintenance
     example: {as_of: 2026-12-18, nodes: [{hypervisor: nutanix-ahv, nutanix_aos_version: "7.3"}]}
+    examples:
+      not-applicable: [{as_of: 2025-08-01, nodes: [{hypervisor: nutanix-ahv, nutanix_aos_version: "7.3"}]}]
     rules:
       - {uses: aos-maintenance, caps: past-maintenance, failed: This release of AOS is past its End of Maintenance., fix: Upgrade AOS.}

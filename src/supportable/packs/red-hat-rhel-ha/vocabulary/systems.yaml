@@ -4,7 +4,7 @@ implied:
   - {near: ["(red-hat|{=(leapp|resilient storage|e4s)})"], tries: {nodes.os.release: rhel}}
   - {near: ["(suse|sle|{=(crmsh|hawk|yast|zypper|ltss)})"], tries: {nodes.os.release: sles}}
   - when: {any: [{cluster.service: pacemaker}, {workload.product: [sap-hana, sap-s4hana, sap-netweaver]}]}
-    unless: ["(rocky|alma|almalinux|centos|debian|fedora|opensuse|amazon linux|aix|solaris|freebsd)"]
+    unless: ["(rocky|alma|almalinux|centos|debian|fedora|opensuse|amazon linux|aix|solaris|freebsd|{=paf})"]
     tries: {nodes.os.release: [rhel, sles]}
   - {when: {nodes.os.release: {family: [rhel, sles, ubuntu]}, nodes.virtual: true}, tries: {nodes.hypervisor: [vmware, kvm]}}
   - {when: {any: [{cluster.sbd: true}, {cluster.no_quorum_policy: {present: true}}, {cluster.startup_fencing: {present: true}}]}, sets: {cluster.service: pacemaker}, because: a part of Pacemaker}
