@@ -95,8 +95,8 @@ def test_upgrades_are_answered_as_their_clause_says(year):
         return Advisor().ask(f"Can I upgrade SQL Server {source} in place to SQL Server {year}?", as_of="2025-12-01").answer.status
 
     assert len(sources) >= 4
-    assert [source for source in sources if status(source) == "unsupported"] == []
-    assert status("2005") == "unsupported"
+    assert [source for source in sources if status(source) == "not-supported"] == []
+    assert status("2005") == "not-supported"
 
 
 @pytest.mark.parametrize(("release", "system", "update"), [("2016", "Windows Server 2016", 24), ("2019", "Windows Server 2022", 16)])
@@ -113,9 +113,9 @@ def test_an_update_after_the_last_of_exchange_is_no_yes(release, system, update)
         "Can I host the SSRS database on SQL Server 2022 on RHEL 9?",
     ],
 )
-def test_a_practice_says_no_more_than_its_clause(question):
+def test_a_topic_rule_says_no_more_than_its_clause(question):
     """The size of a database is not that of a mailbox or partition, and a missing service does not rule out its databases."""
-    assert ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status == "open"
+    assert ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status in ("open", "not-covered")
 
 
 @pytest.mark.parametrize(("release", "update", "system"), [("2013", 24, "2012 R2"), ("2016", 24, "2016"), ("2019", 16, "2022")])

@@ -75,4 +75,4 @@ def _question(topic: str, settled: Settled) -> tuple[str, tuple[str, ...]]:
     field, value = FIELDS[topic], settled.deployment.values.get(topic, True)
     if own := Places("", settled.deployment).fill(field.question):
         return own, (topic, *places_of(field.question))
-    return f"Is this supported here: {field.meaning}{'' if value is True else f', {name_of(topic, value)}'}?", (topic,)
+    return f"Does support cover {field.meaning}{'' if value is True else f' ({name_of(topic, value)})'} here?", (topic,)

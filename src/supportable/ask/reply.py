@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.compile import Compiled
 from supportable.policy.phrases import MOST_NODES, WHICH
 from supportable.policy.question import Question
-from supportable.policy.topics import for_topics
+from supportable.policy.topics import for_topics, is_about_topics
 from supportable.search.index import Index, NoFullTextSearchError
 from supportable.search.query import query_of, word_list, words_of
 from supportable.search.ranking import Found, as_shown, rules_of_documents, search
@@ -91,6 +91,9 @@ def _chosen(
         if asks_beyond(engine, parsed, found, index):
             return engine._replace(passages=passages, asked_about=passages[0].clause)
         return engine._replace(passages=_deciding_first(engine, found, index=index, question=question))
+    if not found.query.is_story and not found.documents:
+        about_topics = _rules(_allowing_topics(engine, compiled)[:1], found, index=index, question=question)
+        passages = tuple(dict.fromkeys((*passages[: LEADING - 1], *about_topics, *passages)))[:PASSAGES_MAX]
     status = engine.status if recognised and document else _status(findings)
     kept = Answer(
         status,
@@ -108,6 +111,12 @@ def _chosen(
     others = rules_of_documents(index, found.documents, found.query, question)
     headline = _HEADLINES.get(status, "Closest rules for your question (not a verdict)") if passages else "No rule matches your question"
     return kept._replace(headline=headline, more_rules=tuple(rule for rule in others if rule not in passages))
+
+
+def _allowing_topics(engine: Answer, compiled: Sequence[Compiled]) -> list[str]:
+    """Return the clauses that allow a topic of the question. Search may miss them among the words that it could not read."""
+    parents = {clause.id: clause.part_of for one in compiled if is_about_topics(one.pack) for clause in one.pack.clauses}
+    return [parent for fine in engine.fine if (parent := parents.get(fine.clause))]
 
 
 def _deciding_first(engine: Answer, found: Found, *, index: Index, question: Question) -> tuple[Rule, ...]:

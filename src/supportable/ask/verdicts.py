@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import chain
 from textwrap import shorten
 
 from supportable.answer.parts import NOT_COVERED, OPEN, POINT, SUPPORTED, Answer
 from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import day_in_words, joined
+from supportable.answer.whatever import with_fact
 from supportable.ask.combining import REFUSED, of_alternatives
 from supportable.ask.life_cycle import life_cycle
 from supportable.ask.lookups import most_nodes, product_alone
 from supportable.ask.next_question import rule_waiting_for
 from supportable.ask.reading import Parsed, System
-from supportable.ask.systems import NO_APPLICATION, RELEASE, Engine, without_special_application
+from supportable.ask.systems import NO_APPLICATION, RELEASE, SYSTEM, TRIED, Engine, without_special_application
 from supportable.ask.which import which
 from supportable.evidence.names import issuer_called
 from supportable.evidence.plain_values import Answers, with_answers
@@ -96,5 +98,9 @@ def _with_reason(answer: Answer, system: System, engine: Engine) -> Answer:
     field = answer.questions[0].fields[0]
     if field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *_IDENTITY):
         return answer
-    rule = rule_waiting_for(engine.judged(system.deployment)._replace(answer=answer), field)
+    # Rules wait only once a release is known. The newest comes last: products often do not run on it yet.
+    releases = [release for family in system.candidates.get(SYSTEM, ())[:1] for release in family[-2:]]
+    tried = (with_fact(system.deployment, SYSTEM, release, source=TRIED) for release in releases)
+    rules = (rule_waiting_for(engine.judged(deployment)._replace(answer=answer), field) for deployment in chain([system.deployment], tried))
+    rule = next(filter(None, rules), "")
     return answer._replace(headline=f"{answer.headline} {rule}".rstrip())
