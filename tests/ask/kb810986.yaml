@@ -121,7 +121,7 @@
     - "Can I cluster Exchange 2003 Standard on Windows 2003 Standard, or must I pay for Enterprise?"
     - "We still have Exchange 5.5. What service pack and operating system does it need to go on a Microsoft cluster?"
 - statement: no domain controllers
-  rules: [kb898634.no-domain-controller, kb898634.member-servers]
+  rules: [kb898634.no-domain-controller, kb898634.member-servers, kb281662.exchange-on-domain-controllers]
   questions:
     - "Can my Exchange cluster nodes also be domain controllers?"
     - "We're a small office with only two servers and want to put both Active Directory and clustered Exchange 2003 on them. Would that be supported?"

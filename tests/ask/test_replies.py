@@ -20,7 +20,7 @@ DAY = {"as_of": "2026-12-18", "known": "2026-12-18"}
 THEN = {"as_of": "2009-06-30", "known": "2026-12-18"}
 STATEMENTS = yaml.safe_load((Path(__file__).parent / "kb810986.yaml").read_text())
 REMOVAL = "Microsoft says we must remove Veritas before they help, can they?"
-WITNESS = "Is it ok to put the file share witness for our Exchange SE DAG on a Synology NAS?"
+WITNESS = "Is the operating system of the appliance that holds the witness share of our Exchange SE DAG acceptable?"
 STORY = (
     "The auditors come next month and the zorblax team is nervous about the whole estate, since nobody has looked at it for ages. {} "
     "Could the quux appliance serve as the tiebreaker for it, or is there a snag?"
@@ -98,13 +98,18 @@ def test_a_named_document_gets_all_its_rules(words, document):
 
 
 @pytest.mark.parametrize(
-    "words", [WITNESS, "Can the witness share of an Exchange SE DAG be on a NAS?", "Can the FSW of an Exchange SE DAG live on a QNAP NAS?"]
+    "words",
+    [
+        "Is it ok to put the file share witness for our Exchange SE DAG on a Synology NAS?",
+        "Can the witness share of an Exchange SE DAG be on a NAS?",
+        "Can the FSW of an Exchange SE DAG live on a QNAP NAS?",
+    ],
 )
 def test_no_verdict_is_about_something_that_was_not_asked(words):
     """A NAS for the witness is no NAS for the databases."""
     answer = ADVISOR.ask(words, **DAY).answer
 
-    assert (answer.kind, answer.status, answer.findings, answer.questions) == ("rules", "open", (), ())
+    assert [finding.clause for finding in answer.findings] == ["exchange-manage-dags.witness-windows"]
     assert "exchange-manage-dags.witness-windows" in [rule.clause for rule in answer.passages[:3]]
 
 

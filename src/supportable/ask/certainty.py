@@ -37,6 +37,9 @@ def is_recognised(engine: Answer, parsed: Parsed, found: Found, index: Index) ->
     if any(_is_misread(finding, parsed, found, index) for finding in engine.findings):
         return False
     asking = [sentence for sentence in sentences_of(parsed.text) if asks(sentence)]
+    # In a text of several sentences, what was set aside as another system may be the very one that is asked about.
+    if engine.status == SUPPORTED and asking != [parsed.text] and any(part in own for part in parsed.left_out for own in asking):
+        return False
     # A bare description may be asked which system it runs on. A question may not: that is rarely its point.
     if engine.status == OPEN and any(question.fields[0] in _IDENTITY for question in engine.questions):
         return not asking and not parsed.passed_over and not found.query.is_story

@@ -90,7 +90,10 @@ class Resolver:
         between = [self._between(left, right) for left, right in pairwise(sides)]
         is_list = all(words <= _LISTING for words in between) and len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
         if not (is_list and any(words & _EITHER for words in between)):
-            for pair in (pair for pair in self.pairs if (not pair.pair or field in pair.pair) and self.context.allows(pair)):
+            # Values with "or" between them are not there together.
+            has_choice = any(words & _EITHER and words <= _LISTING for words in between)
+            pairs = (pair for pair in self.pairs if (not pair.pair or field in pair.pair) and not (has_choice and pair.keeps == "both"))
+            for pair in filter(self.context.allows, pairs):
                 if (paired := self._paired(system, field, sides, pair)) is not None:
                     yield paired._replace(accounted=paired.accounted | self.context.accounted_for(pair))
                     return

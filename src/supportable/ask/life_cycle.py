@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from supportable.answer.coverage import Judged, is_life_cycle
 from supportable.answer.ends import last_day
 from supportable.answer.findings import matrices_of
@@ -11,17 +13,19 @@ from supportable.answer.parts import POINT, SUPPORTED, Answer, Fine
 from supportable.answer.sentences import day_in_words
 from supportable.answer.topics import topics_read
 from supportable.ask.reading import stated_facts
+from supportable.evidence.names import name_of
 from supportable.evidence.names.telling import told
 from supportable.evidence.plain_values import with_answers
-from supportable.facts.fact import ABSENT
+from supportable.facts.fact import ABSENT, Value
 from supportable.facts.fields import FIELDS, USES
 from supportable.policy.clauses import fields_read
 from supportable.policy.compile import NOT_APPLICABLE, TRUE
 from supportable.policy.topics import topics_of
-from supportable.verdict.judge import Judgement
+from supportable.verdict.judge import Judgement, judge
 
 _PRODUCTS = {"workload.product", "nodes.os.release", "nodes.hypervisor"}
 _RELEASES = ("release", "version")
+_BOUGHT = "extended_support"
 _UPDATES = ("workload.version", "nodes.os.minor_release")
 _OF_A_RELEASE = (*_RELEASES, "service_pack", "product", "hypervisor", "virtual")
 
@@ -45,7 +49,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     read = {field for judged in phases for field in _read(judged)}
     if (
         not topics <= read
-        or not all(field.endswith(_OF_A_RELEASE) or field in read for field in stated)
+        or not all(field.endswith(_OF_A_RELEASE) or field in read or (phases and field.endswith("edition")) for field in stated)
         or ("nodes.os.minor_release" in stated.keys() - read)
     ):
         return None
@@ -54,12 +58,27 @@ def life_cycle(judgement: Judgement) -> Answer | None:
         return None
     day = min(ends, default=None)
     judged = ends[day] if day else holding[0]
-    name = told({field: value for field, value in stated.items() if field not in _UPDATES or field in read})  # type: ignore[misc]
+    name = _name({field: value for field, value in stated.items() if field not in _UPDATES or field in read})  # type: ignore[misc]
     what = next((f"has {FIELDS[topic].meaning}" for topic in topics_read(judged) if topic.startswith(USES)), "is in support")
     said = f"{name} {what} until {day_in_words(day)}" if day else f"{name} {what}, and no last day is announced"
     fine = Fine(judged.pack.issuer, judged.clause.id, f"{said} ({judged.pack.document(judged.clause.citation.document).title}).")
     answer = Answer(SUPPORTED, said, involved=(judged.pack.issuer,), fine=(fine,), read_on=found.read_on, about=POINT)
     return answer._replace(until=day, ends=day and f"{name} leaves support")
+
+
+def longest_support(judgement: Judgement, field: str) -> str:
+    """Return until when the longest offer lasts, where an answer waits for `field` to say which was bought."""
+    offers = FIELDS[field].values if field.endswith(_BOUGHT) else ()
+    bought = {offer: with_answers(judgement.deployment, {field: offer}) for offer in offers}
+    packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]
+    each = {offer: life_cycle(judgement._replace(deployment=known, verdicts=judge(known, packs))) for offer, known in bought.items()}
+    ends = [(found.until, f"With {name_of(field, offer)}, {found.headline}.") for offer, found in each.items() if found and found.until]
+    return max(ends)[1] if ends else ""
+
+
+def _name(facts: Mapping[str, Value]) -> str:
+    offers = [name_of(field, value) for field, value in facts.items() if field.endswith(_BOUGHT)]
+    return " with ".join((told({field: value for field, value in facts.items() if not field.endswith((_BOUGHT, "edition"))}), *offers))
 
 
 def _read(judged: Judged) -> list[str]:

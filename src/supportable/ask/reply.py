@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 
+from supportable.answer.coverage import is_life_cycle
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES, Answer, Problem, Rule
 from supportable.ask.certainty import asks_beyond, is_recognised, leaves_the_point, trusted_findings
 from supportable.ask.one_rule import judge_rule, with_asked_rule
@@ -87,13 +88,16 @@ def _chosen(
     findings = engine.findings if recognised else trusted_findings(engine, parsed, found, compiled=compiled, index=index)
     document = _procedure(found, recognised=recognised)
     is_asked = not found.query.is_story and findings == engine.findings and _is_the_point(engine, found)
+    allowed = _rules(_allowing_topics(engine, compiled)[:1], found, index=index, question=question)
     if (recognised or is_asked) and document is None and not found.documents:
         if asks_beyond(engine, parsed, found, index):
             return engine._replace(passages=passages, asked_about=passages[0].clause)
+        if allowed and engine.findings and all(_is_end_of_support(finding, compiled) for finding in engine.findings):
+            # Support has ended, which is not what the question is about.
+            return engine._replace(passages=tuple(dict.fromkeys((*allowed, *passages)))[:PASSAGES_MAX], asked_about=allowed[0].clause)
         return engine._replace(passages=_deciding_first(engine, found, index=index, question=question))
     if not found.query.is_story and not found.documents:
-        about_topics = _rules(_allowing_topics(engine, compiled)[:1], found, index=index, question=question)
-        passages = tuple(dict.fromkeys((*passages[: LEADING - 1], *about_topics, *passages)))[:PASSAGES_MAX]
+        passages = tuple(dict.fromkeys((*passages[: LEADING - 1], *allowed, *passages)))[:PASSAGES_MAX]
     status = engine.status if recognised and document else _status(findings)
     kept = Answer(
         status,
@@ -117,6 +121,10 @@ def _allowing_topics(engine: Answer, compiled: Sequence[Compiled]) -> list[str]:
     """Return the clauses that allow a topic of the question. Search may miss them among the words that it could not read."""
     parents = {clause.id: clause.part_of for one in compiled if is_about_topics(one.pack) for clause in one.pack.clauses}
     return [parent for fine in engine.fine if (parent := parents.get(fine.clause))]
+
+
+def _is_end_of_support(finding: Problem, compiled: Sequence[Compiled]) -> bool:
+    return any(clause.id == finding.clause for one in compiled if is_life_cycle(one.pack) for clause in one.pack.clauses)
 
 
 def _deciding_first(engine: Answer, found: Found, *, index: Index, question: Question) -> tuple[Rule, ...]:

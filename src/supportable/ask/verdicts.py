@@ -12,7 +12,7 @@ from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import day_in_words, joined
 from supportable.answer.whatever import with_fact
 from supportable.ask.combining import REFUSED, of_alternatives
-from supportable.ask.life_cycle import life_cycle
+from supportable.ask.life_cycle import life_cycle, longest_support
 from supportable.ask.lookups import most_nodes, product_alone
 from supportable.ask.next_question import rule_waiting_for
 from supportable.ask.reading import Parsed, System
@@ -98,6 +98,8 @@ def _with_reason(answer: Answer, system: System, engine: Engine) -> Answer:
     field = answer.questions[0].fields[0]
     if field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *_IDENTITY):
         return answer
+    if longest := longest_support(engine.judged(system.deployment), field):
+        return answer._replace(headline=f"{answer.headline} {longest}")
     # Rules wait only once a release is known. The newest comes last: products often do not run on it yet.
     releases = [release for family in system.candidates.get(SYSTEM, ())[:1] for release in family[-2:]]
     tried = (with_fact(system.deployment, SYSTEM, release, source=TRIED) for release in releases)

@@ -73,7 +73,9 @@ def _parts(piece: str, terms: Mapping[str, Template]) -> Template:
     if any(sign in piece for sign in "\\*^$?"):
         raise TemplateError(f"`{piece}` looks like a regular expression")
     tokens = tokens_of(piece.rstrip("!."))
-    parts: Template = tuple((EXACT, token.text) if piece.endswith("!") else (WORD, token.stem) for token in tokens)
+    # Three letters that end in "s" are an abbreviation, not the plural of another.
+    is_exact = piece.endswith("!") or (len(piece) == 3 and piece.isalpha() and tokens[0].stem == piece[:2]) if tokens else False
+    parts: Template = tuple((EXACT, token.text) if is_exact else (WORD, token.stem) for token in tokens)
     if len(tokens) > 1 and all(token.text.isalpha() for token in tokens):
         # `multi-writer` is `multiwriter`, too.
         together = "".join(token.text for token in tokens)

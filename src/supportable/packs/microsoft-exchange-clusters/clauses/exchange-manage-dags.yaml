@@ -149,7 +149,7 @@ clauses:
     # `none` stands for no witness server.
     requires: {any: [{cluster.witness.os.release: none}, {cluster.witness.os.release: {at_least: windows-server-2008}}]}
     caps: requirement-not-met
-    failed: "The witness server does not run Windows Server 2008 or later[: {cluster.witness.os.release}]."
+    failed: "The witness server does not run Windows Server 2008 or later."
     fix: "Name a server with a current Windows Server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
     why: The document calls it a requirement and names no grade.
     asked:

@@ -8,7 +8,7 @@ clauses:
     says: Each minor release gets fixes until a last day of its own; for some, Extended Update Support (EUS) and the Update Services for SAP (E4S) last longer.
     section: OS_LIFECYCLE_DATES
     words: '[the last days of each minor release]'
-    applies: {some: {nodes: {nodes.os.minor_release: {present: true}, any: [{cluster.service: none}, {nodes.os.extended_support: [eus, update-services-for-sap]}]}}}
+    applies: {some: {nodes: {nodes.os.minor_release: {present: true}}}}
     why: Unlike the other statements it also applies after the last day, so that a rule can say when fixes ended.
     asked:
       - When did errata for this RHEL point release stop?

@@ -8,11 +8,8 @@ parts:
         - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
         - {nodes: [{os: {release: rhel-9, minor_release: 0, extended_support: eus}}]}
         - {nodes: [{os: {release: rhel-10, minor_release: 0, extended_support: eus}}]}
-        - {cluster: {service: none}, nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: extended-security-updates}}]}
-        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: update-services-for-sap}}]}
       not-applicable:
         - {nodes: [{os: {minor_release: 0, extended_support: eus, release: "windows-nt-4.0"}}]}
-        - {cluster: {service: mscs}, nodes: [{os: {release: rhel-8, extended_support: extended-security-updates}}]}
         - {nodes: [{os: {release: rhel-8, extended_support: eus, minor_release: none}}]}
     rules:
       - uses: minor-release-fixes
@@ -31,22 +28,22 @@ parts:
           fails: [{as_of: 2026-12-18}]
           holds:
             - {}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: none, minor_release: 1}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 1}}]}
+            - {nodes: [{os: {extended_support: none, minor_release: 1}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 1}}]}
           unknown:
-            - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {extended_support: extended-security-updates, minor_release: 1}}]}
+            - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {extended_support: extended-security-updates, minor_release: 1}}]}
           not-applicable:
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 1}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 2}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 4}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 6}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, minor_release: 8}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-10}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 2}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 4}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 6}}]}
-            - {cluster: {service: none}, nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 8}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, minor_release: 1}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, minor_release: 2}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, minor_release: 4}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, minor_release: 6}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, minor_release: 8}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-9}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-10}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 2}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 4}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 6}}]}
+            - {nodes: [{os: {extended_support: extended-security-updates, release: rhel-9, minor_release: 8}}]}
       - uses: minor-release-fixes
         id: eus
         applies:
@@ -75,7 +72,7 @@ parts:
             - {nodes: [{os: {release: rhel-9, minor_release: 8}}]}
           unknown: [{nodes: [{os: {extended_support: extended-security-updates}}, {os: {minor_release: 1}}]}]
           not-applicable:
-            - {cluster: {service: none}, nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
+            - {nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
             - {}
             - {nodes: [{os: {minor_release: 1, release: rhel-9}}]}
       # This offer ends last; after that it does not matter what was bought.
@@ -108,7 +105,7 @@ parts:
           unknown:
             - {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {extended_support: update-services-for-sap, minor_release: 1}}]}
           not-applicable:
-            - {cluster: {service: none}, nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
+            - {nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
             - {nodes: [{os: {extended_support: update-services-for-sap}}]}
             - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 1, release: rhel-9}}]}
       # While the minor release gets fixes by itself, what was bought only moves the last day.
