@@ -21,7 +21,7 @@ from supportable.report import json as json_report
 
 BESIDE = ("upkeep.yaml", "systems.yaml")
 """What lies beside the policies and no verdict reads."""
-PACKS = sorted(one for one in (Path(supportable.__file__).parent / "packs").rglob("*.yaml") if one.name not in BESIDE)
+PACKS = sorted(one for one in (Path(supportable.__file__).parent / "packs").rglob("*.yaml") if one.name not in BESIDE or one.parent.name == "vocabulary")
 
 
 def validator(name: str) -> jsonschema.Draft202012Validator:
@@ -170,7 +170,7 @@ def test_every_field_is_in_the_deployment_schema():
 @pytest.mark.parametrize("path", PACKS, ids=lambda path: f"{path.parent.name}/{path.name}")
 def test_the_packs_that_ship_are_valid(path):
     """Every file of every pack that ships is valid by the schema for editors."""
-    PACK.validate(as_json(yaml.safe_load(path.read_text(encoding="utf-8"))))
+    PACK.validate(as_json(yaml.load(path.read_bytes(), yaml.CSafeLoader)))
 
 
 def test_the_pack_schema_refuses_what_the_parser_refuses():
