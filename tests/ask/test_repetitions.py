@@ -114,7 +114,7 @@ def test_the_yes_of_others_is_not_that_of_the_maker_who_was_asked():
     """Who asks the maker of a hypervisor hears that its documents are silent, though the others say yes."""
     found = answer("Does Nutanix support a Windows Server 2022 file server cluster in guests of AHV?")
 
-    assert found.status == "not-covered" and "the maker of its hypervisor" in found.not_covered[0]
+    assert found.status == "not-covered" and "the maker of Nutanix AHV" in found.not_covered[0]
     assert answer("Windows Server 2022 file server cluster in guests of AHV").status == "supported"
 
 
@@ -124,3 +124,38 @@ def test_the_condition_of_a_topic_is_valid_json():
 
     assert [] in [assumed["fields"] for assumed in found["answer"]["assumed"]]
     jsonschema.validate(found, json.loads(schema("verdict")))
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "How do I add disks to Storage Spaces Direct on Windows Server 2022?",
+        "We want a clustered SMB share for Windows clients on Linux",
+        "Will Exchange 2016 ever work with our new forest? We cannot go to Exchange SE on Windows Server 2022 yet.",
+    ],
+)
+def test_a_yes_is_never_about_something_else(words):
+    """Not for a question about how, nor for the clients' system, nor for the release that the question does not ask about."""
+    assert answer(words).status != "supported"
+
+
+@pytest.mark.parametrize(
+    ("words", "field"),
+    [
+        ("SLES 15 SP7 cluster with a standby in the DR site", "nodes.live_migration"),
+        ("Windows Server 2022 cluster, managed from my PC", "cluster.sbd"),
+    ],
+)
+def test_an_abbreviation_is_not_the_singular_of_another(words, field):
+    """DR is not DRS, and a PC is not `pcs`."""
+    read = ADVISOR.ask(words, as_of=DAY, known=DAY).judgement.deployment
+
+    assert field not in {name for part in read.words for name, _ in part.fields}
+    assert read.values["cluster.service"] == ("mscs" if "Windows" in words else "pacemaker")
+
+
+def test_releases_with_or_between_them_are_no_mixed_cluster():
+    """A list that is quoted from a page and a question about another release describe no nodes."""
+    found = answer("The page says a cluster needs Windows Server 2012 or 2012 R2. Does a cluster work on 2019 and on 2022, too?")
+
+    assert "cluster-rolling-upgrade.next-release" not in [finding.clause for finding in found.findings]

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from supportable.answer.coverage import NAMING, fields_required, is_life_cycle
 from supportable.answer.ground import ground_of
 from supportable.answer.other_systems import other_systems
-from supportable.answer.parts import NOT_COVERED, ONE_SYSTEM, OPEN, SUPPORTED, Answer, Problem
+from supportable.answer.parts import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SUPPORTED, Answer, Problem
 from supportable.answer.questions import IDENTITY
 from supportable.answer.settle import settle
 from supportable.ask.posts import asks, sentences_of
@@ -26,6 +27,7 @@ CLOSEST = 5
 BEYOND = 0.4
 """The share of its score that makes a rule the point of a question."""
 
+_HOW_OR_WHY = re.compile(r"(?i)\W*(?:how(?! about)|why)\b")
 _IDENTITY = frozenset(question.field for question in IDENTITY)
 
 
@@ -37,6 +39,9 @@ def is_recognised(engine: Answer, parsed: Parsed, found: Found, index: Index) ->
     if any(_is_misread(finding, parsed, found, index) for finding in engine.findings):
         return False
     asking = [sentence for sentence in sentences_of(parsed.text) if asks(sentence)]
+    # "Supported" does not say how or why.
+    if engine.status == SUPPORTED and engine.about != POINT and asking and all(_HOW_OR_WHY.match(sentence) for sentence in asking):
+        return False
     # In a text of several sentences, what was set aside as another system may be the very one that is asked about.
     if engine.status == SUPPORTED and asking != [parsed.text] and any(part in own for part in parsed.left_out for own in asking):
         return False

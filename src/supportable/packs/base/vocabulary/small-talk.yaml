@@ -41,6 +41,7 @@ phrases:
       - "hpe [(proliant|servers!)] [dl {version} [s]] {!serviceguard}"
     sets: {}
     weak: true
+  - {say: ["{=(for|to|from|by)} (windows|linux) (clients!|desktops!|workstations!)"], sets: {}}
   - {say: ["(instead of|rather than|in place of|as opposed to|statt) [(using|on)] ({workload.release}|{workload.product}|{nodes.os.release}|{nodes.hypervisor}|{nodes.cloud}|{workload.topology}|{workload.edition})"], sets: {}}
   - {say: ["({workload.product}|{nodes.os.release}|{nodes.hypervisor}) [only] (team|guy|department|admin|shop|house)"], sets: {}}
   - {say: ["(instead|rather) [(of|than)]"], sets: {}, weak: true}

@@ -43,8 +43,8 @@ topics:
   container-of-another-distribution:
     name: a container on a host with another distribution
     phrases:
-      - "{nodes.os.release=ubuntu} [based] (container|image) {=~ ({nodes.os.release=rhel}|{nodes.os.release=sles})}"
-      - "{nodes.os.release=rhel} [based] (container|image) {=~ ({nodes.os.release=ubuntu}|{nodes.os.release=sles})}"
+      - "{nodes.os.release=ubuntu} [based] {=[{workload.product}]} (container|image) {=~ ({nodes.os.release=rhel}|{nodes.os.release=sles})}"
+      - "{nodes.os.release=rhel} [based] {=[{workload.product}]} (container|image) {=~ ({nodes.os.release=ubuntu}|{nodes.os.release=sles})}"
     near: [host]
     matches: [SQL 2022 in an Ubuntu container on a RHEL 9 host]
   older-cumulative-update:
