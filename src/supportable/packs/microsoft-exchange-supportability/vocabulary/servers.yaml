@@ -32,7 +32,7 @@ topics:
     also: ["(in-place|underneath|under)"]
   exchange-on-linux:
     name: Exchange on Linux or macOS
-    phrases: ["{={workload.product} [(be|run|install|support)] [(be|run|install|support)]} on (linux|debian|centos|macos)"]
+    phrases: ["{={workload.product} [{workload.topology}] [(be|run|install|support)] [(be|run|install|support)]} on (linux|debian|centos|macos)"]
     unless: ["(kvm|host|<vm>)"]
   exchange-on-client-windows:
     name: Exchange on Windows 10 or 11

@@ -7,10 +7,12 @@ phrases:
       - "{year} {=[r2] (core|datacenter|<dc>|domain|forest|functional|hyper-v|host|guest|file server|s2d)}"
     unless: ["(primary|secondary) ~ on {year}"]
     release_of: windows
+  # Windows is tried for products that run nowhere else; that must not pass over another system that is named.
+  - {say: ["(on|under) linux {!(kvm|host|hypervisor)}"], when: {workload.product: [exchange-server, hyper-v]}, unless: ["(vm|virtual|guest)"], unknown: true, weak: true}
 
 implied:
-  - when: {workload.product: [exchange-server, hyper-v, file-server, print-server, dhcp-server]}
-    tries: {nodes.os.release: windows}
+  - {when: {workload.product: [exchange-server, hyper-v]}, tries: {nodes.os.release: windows}}
+  - {when: {workload.product: [file-server, print-server, dhcp-server]}, unless: [linux], tries: {nodes.os.release: windows}}
   - {when: {cluster.service: mscs}, tries: {nodes.os.release: windows}}
   - {clustered: true, when: {nodes.os.release: {family: windows}}, sets: {cluster.service: mscs}, because: a cluster on Windows}
   - when: {nodes.os.release: {family: windows}, workload.topology: [availability-group, failover-cluster-instance, scale-out-file-server]}
