@@ -21,7 +21,11 @@ from supportable.report import json as json_report
 
 BESIDE = ("upkeep.yaml", "systems.yaml")
 """What lies beside the policies and no verdict reads."""
-PACKS = sorted(one for one in (Path(supportable.__file__).parent / "packs").rglob("*.yaml") if one.name not in BESIDE or one.parent.name == "vocabulary")
+PACKS = sorted(
+    one
+    for one in (Path(supportable.__file__).parent / "packs").rglob("*.yaml")
+    if one.name not in BESIDE or one.parent.name == "vocabulary"
+)
 
 
 def validator(name: str) -> jsonschema.Draft202012Validator:

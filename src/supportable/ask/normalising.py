@@ -43,8 +43,11 @@ def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
 
 
 def named_in(text: Text) -> Iterator[Fields]:
-    """Yield what each name says; that of a family stands for its newest release."""
-    return ({**name.implied, **name.meanings[-1]} for name in text.names)
+    """Yield what each name says; that of a family stands for its newest release, unless one of its releases is named."""
+    releases = [name.meanings[0].items() for name in text.names if len(name.meanings) == 1]
+    for name in text.names:
+        named = (meaning for meaning in name.meanings if any(meaning.items() <= release for release in releases))
+        yield {**name.implied, **next(named, name.meanings[-1])}
 
 
 def family_name(field: str, family: str) -> str:

@@ -66,12 +66,12 @@ phrases:
   - {say: ["server core [(without|no) gui]", "{={nodes.os.release=windows}} core! [(without|no) gui]"], sets: {nodes.os.server_core: true}}
   - {say: [<esu>], when: {workload.product: {none_of: [sql-server, exchange-server]}}, sets: {nodes.os.extended_support: extended-security-updates}, denied: {nodes.os.extended_support: none}, also: [subscription]}
   - say: ["(uncertified|non-certified)", "(not|never) [been] certified", "(oem|vendor|manufacturer) (does|did|will) not (list|certify)", "((carry|has|have|with) no|lack [any]) [windows] [server] (certification|logo)", "not [listed] (in|on) [microsoft] <catalog>", unlisted hardware]
-    when: {cluster.service: mscs, workload.product: {is_not: exchange-server}, nodes.os.release: {at_least: windows-server-2008}, not: {nodes.os.release: {at_most: windows-server-2003-r2}}, nodes.hypervisor: {is_not: vmware}}
+    when: {cluster.service: mscs, workload.product: {is_not: exchange-server}, nodes.os.release: {at_least: windows-server-2008}, nodes.hypervisor: {is_not: vmware}}
     sets: {cluster.components_certified: false}
     also: ["(desktop|consumer)"]
   - say: ["(whql|windows server|certification) logo", "whql [(certified|certification)]", "[listed] (from|in|on) <catalog>"]
     unless: ["(only|older)"]
-    when: {cluster.service: mscs, workload.product: {is_not: exchange-server}, nodes.os.release: {at_least: windows-server-2008}, not: {nodes.os.release: {at_most: windows-server-2003-r2}}}
+    when: {cluster.service: mscs, workload.product: {is_not: exchange-server}, nodes.os.release: {at_least: windows-server-2008}}
     sets: {cluster.components_certified: true}
   - say: ["(only certified|certified [(them|it)] only|certified up to) [(up to|for|until|through)] {nodes.os.release=windows}"]
     near: ["(hardware|server|hba|array|<nic>|node|host)"]
