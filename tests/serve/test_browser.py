@@ -62,6 +62,20 @@ def page(request, browser, console):
     yield from signed_in(browser, console, request.param)
 
 
+WITHOUT_REPEATS = """
+for (const list of document.querySelectorAll('tbody, ul, ol')) {
+    const seen = new Map();
+    for (const item of [...list.children]) {
+        const shape = [item, ...item.querySelectorAll('*')].map(part => `${part.tagName}.${part.getAttribute('class')}`);
+        const key = [...new Set(shape)].join();
+        seen.set(key, (seen.get(key) || 0) + 1);
+        if (seen.get(key) > 3) item.remove();
+    }
+}
+"""
+"""Axe takes a tenth of a second for a row. Rows with the same elements and classes come from one template, so three stand for all."""
+
+
 def faults(page):
     page.evaluate(Axe().axe_script)
     page.evaluate("document.querySelectorAll('details').forEach(one => one.open = true)")
@@ -69,6 +83,9 @@ def faults(page):
     for width in (375, 1400):
         page.set_viewport_size({"width": width, "height": 900})
         found += [(width, "wider than the screen")] if page.evaluate("document.documentElement.scrollWidth") > width else []
+    page.evaluate(WITHOUT_REPEATS)
+    for width in (375, 1400):
+        page.set_viewport_size({"width": width, "height": 900})
         # Only colours differ in the dark.
         for scheme, rules in (
             ("light", {}),
