@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import marshal
 import os
-from _pickle import dumps, loads  # the same functions as in `pickle`, whose import is a twentieth of a check
-from collections.abc import Sequence
+from _pickle import loads  # the same function as in `pickle`, whose import is a twentieth of a check
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from types import CodeType
 from typing import Any as Anything
@@ -15,8 +16,8 @@ from zlib import adler32, crc32
 from supportable.facts import vocabulary
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.policy import packs
-from supportable.policy.cache_files import code_states, only_mine, read_trusted, save, states
-from supportable.policy.clauses import Calendar, Pack, calendar_of
+from supportable.policy.cache_files import code_states, dumps, only_mine, read_trusted, save, states
+from supportable.policy.clauses import Calendar, Pack, TopicRule, calendar_of
 from supportable.policy.compile import Compiled, load
 from supportable.policy.relevance import Head, Heads, heads_of
 
@@ -25,8 +26,35 @@ _Frozen = tuple[Pack, bytes, dict[str, object]]
 _Forms = dict[object, bytes]
 
 
+class _Pickled(Sequence[TopicRule]):
+    """Rules about topics that are unpickled when first read, because most deployments state no topic."""
+
+    def __init__(self, rules: Sequence[TopicRule]) -> None:
+        self.count_of_rules, self.data = len(rules), dumps(tuple(rules))
+
+    @cached_property
+    def rules(self) -> tuple[TopicRule, ...]:
+        return tuple(loads(self.data))
+
+    def __len__(self) -> int:
+        return self.count_of_rules
+
+    def __iter__(self) -> Iterator[TopicRule]:
+        return iter(self.rules)
+
+    def __getitem__(self, place: Anything) -> Anything:
+        return self.rules[place]
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Sequence) and self.rules == tuple(other)
+
+    def __hash__(self) -> int:
+        return hash(self.rules)
+
+
 def _frozen(compiled: Compiled) -> _Frozen:
-    return compiled.pack, marshal.dumps(compiled.code), compiled.constants
+    rules = compiled.pack.topic_rules
+    return compiled.pack._replace(topic_rules=_Pickled(rules) if rules else ()), marshal.dumps(compiled.code), compiled.constants
 
 
 def _thawed(frozen: _Frozen) -> Compiled:

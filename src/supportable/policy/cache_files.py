@@ -7,10 +7,11 @@ from __future__ import annotations
 
 import os
 import sys
-from _pickle import loads  # the same function as in `pickle`, whose import is a twentieth of a check
+from _pickle import Pickler, loads  # the same as in `pickle`, whose import is a twentieth of a check
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
@@ -31,6 +32,21 @@ def read_trusted(path: Path) -> Any:
             return loads(file.readall()) if only_mine(path.parent.stat()) and only_mine(os.fstat(file.fileno())) else None
     except Exception:  # what is damaged can raise anything, and is only made anew
         return None
+
+
+class _Pickler(Pickler):
+    def reducer_override(self, value: Any) -> Any:
+        """Have named tuples made by `tuple` itself: their own constructors are Python, and a check loads ten thousand."""
+        if isinstance(value, tuple) and hasattr(value, "_fields") and not hasattr(value, "__dict__"):
+            return tuple.__new__, (type(value), tuple(value))
+        return NotImplemented
+
+
+def dumps(value: object) -> bytes:
+    """Return a pickle that loads quickly."""
+    data = BytesIO()
+    _Pickler(data).dump(value)
+    return data.getvalue()
 
 
 def save(path: Path, data: bytes) -> None:

@@ -239,7 +239,7 @@ class Pack(NamedTuple):
     no_rules: tuple[NoRule, ...] = ()
     set_aside: tuple[tuple[str, str], ...] = ()
     looked_for: tuple[LookedFor, ...] = ()
-    topic_rules: tuple[TopicRule, ...] = ()
+    topic_rules: Sequence[TopicRule] = ()
     life_cycle: bool = False
 
     def tier(self, tier_id: str) -> Tier:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from pickle import dumps
 from typing import NamedTuple
 
 from supportable.errors import PackError, Place
@@ -17,6 +16,7 @@ from supportable.facts.vocabulary import Name, Vocabulary, extend_catalogue, own
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Scalar, Table
+from supportable.policy.cache_files import dumps
 from supportable.policy.pack_files import BASE, Files, is_vocabulary
 from supportable.policy.parse_choices import parse_choices
 from supportable.policy.parse_defaults import parse_defaults, parse_fewest_nodes

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import gc
 import os
-from _pickle import dumps  # the same function as in `pickle`, whose import is a twentieth of a check
 from collections.abc import Iterable, Sequence
 from functools import cache
 from pathlib import Path
@@ -11,13 +11,20 @@ from zlib import adler32, crc32
 
 from supportable.facts import vocabulary
 from supportable.facts.vocabulary import Vocabulary
-from supportable.policy.cache_files import cache_folder, code_states, read_trusted, save, states
+from supportable.policy.cache_files import cache_folder, code_states, dumps, read_trusted, save, states
 from supportable.policy.pack_files import BASE, SHIPPED, VOCABULARY_PARTS, Files, is_vocabulary, pack_folders_in, read_files
 
 
 def load_shipped() -> None:
     """Fill the catalogue from the packs that ship. The package does so when it is imported."""
-    _load(_shipped_folders(), vocabulary.SHIPPED)
+    # All that is loaded here stays, so the garbage collector would walk it in vain.
+    collecting = gc.isenabled()
+    gc.disable()
+    try:
+        _load(_shipped_folders(), vocabulary.SHIPPED)
+    finally:
+        if collecting:
+            gc.enable()
 
 
 @cache

@@ -65,7 +65,8 @@ def plain(text: str) -> str:
         lower = lower.replace(umlaut, letters)
     if lower.isascii():
         return lower
-    return "".join(one for one in unicodedata.normalize("NFKD", lower) if not unicodedata.combining(one))
+    decomposed = unicodedata.normalize("NFKD", lower)
+    return decomposed.translate({ord(sign): None for sign in set(decomposed) if unicodedata.combining(sign)})
 
 
 def joined(name: str) -> str:

@@ -65,11 +65,11 @@ def _called(prefix: str, key: str) -> str | None:
     together = joined(key).replace(".", "")
     known: list[str] = [*FIELDS, *_GROUPS, *(LISTINGS if not prefix else ())]
     for name in known:
-        if name.startswith(prefix) and joined(name[len(prefix) :]).replace(".", "") == together:
+        if name.startswith(prefix) and name[len(prefix) :].replace("_", "").replace(".", "") == together:
             return name
     meant = _meant().get(together, [])
     inside = [name for name in meant if name.startswith(prefix)]
-    ending = [name for name in FIELDS if joined(name.rpartition(".")[2]) == together]
+    ending = [name for name in FIELDS if name.rpartition(".")[2].replace("_", "") == together]
     found: list[str] = [name for name in inside if name.count(".") == prefix.count(".")] or inside or ending or meant
     # A group has the names of its main field: `os` is the group.
     first = found[0] if found else None
