@@ -18,7 +18,7 @@ def life_cycle(*releases: str):
     rows = tuple(Row(one, (Is("nodes.os.release", (one,)),), dates=Dates(until="2032-05-31")) for one in releases)
     table = Matrix("ends", ("nodes.os.release",), rows, UNKNOWN)
     within = clause("ends.within", requires=Every("nodes", InMatrix("ends")))
-    return pack("vendor", (within,))._replace(id="ends", subject="Life cycle of a system", matrices=(table,))
+    return pack("vendor", (within,))._replace(id="ends", life_cycle=True, matrices=(table,))
 
 
 def policy(*releases: str):

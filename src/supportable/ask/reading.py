@@ -117,6 +117,9 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     entries, nodes_tried = phrases_for("implied", read.text.stems), count or (2 if MOST_NODES in read.cues else None)
     implied = implied_by(read.text, named, families, entries=entries, clustered=is_clustered(system.found, read.cues), nodes=nodes_tried)
     added = [(entry.because, facts) for entry, facts in implied.entries if facts]
+    if not (any(named) or implied.candidates or count) and all(value is ABSENT for _, facts in added for value in facts.values()):
+        # Words that name no system do not say what it lacks.
+        added = []
     is_single = not (count or kinds) and any(facts.get("cluster.service") is ABSENT for facts in (*named, *(facts for _, facts in added)))
     size = 1 if is_single else count or max([2, *(len(statement.differ) for statement in kinds)])
     nodes = tuple(f"node {number}" for number in range(1, size + 1))
