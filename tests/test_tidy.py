@@ -79,8 +79,7 @@ OUTER = {
     "language": "words",
     "pages": "html",
     "plan": "apply make maxsat",
-    "policy": "cache cache_files load pack_copies pack_files pack_revisions pack_writing packs parse_phrases "
-    "parse_vocabulary question updates vocabularies",
+    "policy": "cache cache_files load pack_copies pack_files pack_revisions pack_writing packs question updates vocabularies",
     "report": "sarif",
     "search": "index vectors",
     "timeline": "make",
