@@ -89,7 +89,7 @@ def test_an_edit_without_a_change_changes_nothing(console, told):
     assert after["answer"]["status"] == before["answer"]["status"] != "supported"
 
 
-@pytest.mark.parametrize("words", ["Hyper-V on Windows Server 2022, Storage Spaces Direct over Frobnet", "RHEL 9 Pacemaker with Frobnicator"])
+@pytest.mark.parametrize("words", ["Hyper-V on Windows Server 2022, Storage Spaces Direct over Zorp", "RHEL 9 Pacemaker with Frobnicator"])
 def test_what_goes_by_facts_alone_does_not_pass_over_words(console, words):
     """A kept question keeps its status, and no plan, timeline or case calls it supported by leaving its words out."""
     path = keep(console, words=words)
