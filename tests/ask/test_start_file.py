@@ -18,15 +18,15 @@ def test_the_file_reads_back_as_what_is_known(words, tmp_path):
     """Every fact stands in the file by a name that is read as the same value, and what is asked reads as unknown."""
     known = deployment_of_words(words)
     file = tmp_path / "cluster.yaml"
-    questions = [Asked("Is Credential Guard on?", ("nodes.credential_guard",), ""), Asked("Which edition?", ("nodes.os.edition",), "")]
+    questions = [Asked("Is it Server Core?", ("nodes.os.server_core",), ""), Asked("Which edition?", ("nodes.os.edition",), "")]
     file.write_text(start_file(known, questions, "cluster.yaml"))
     made = read_evidence([file]).deployment
 
     assert {name: made.values.get(name) for name in known.values} == dict(known.values)
     for before, after in zip(known.listing("nodes").items, made.listing("nodes").items, strict=False):
         assert {name: after.values.get(name) for name in before.values} == dict(before.values)
-    assert "Is Credential Guard on?" in file.read_text()
-    assert all("nodes.credential_guard" not in one.values for one in made.listing("nodes").items)
+    assert "Is it Server Core?" in file.read_text()
+    assert all("nodes.os.server_core" not in one.values for one in made.listing("nodes").items)
 
 
 def test_init_writes_no_file_that_is_there(command, tmp_path):

@@ -7,7 +7,6 @@ phrases:
 implied:
   # Releases up to 2016 do not run on Windows Server 2025.
   - when: {nodes.os.release: {at_least: windows-server-2025}, not: {workload.release: {at_most: "2016"}}}
-    near: ["{={nodes.os.release=windows-server-2025}}"]
     sets: {nodes.credential_guard: false}
     because: Credential Guard not mentioned
     provided: you switch Credential Guard off (Windows Server 2025 has it on by default)
