@@ -10,7 +10,7 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Clause, Example
 from supportable.verdict.judge import outcome_of
 
-STALE_EXAMPLE = "mend the example or the clause"
+STALE_EXAMPLE = "fix the example or the clause"
 """The hint of an example that was understood, and does not come out as written."""
 
 _KINDS = ("fails", "unknown", "holds", "not-applicable", "unknown")
