@@ -132,6 +132,7 @@ def test_the_condition_of_a_topic_is_valid_json():
         "How do I add disks to Storage Spaces Direct on Windows Server 2022?",
         "We want a clustered SMB share for Windows clients on Linux",
         "Exchange SE DAG on Linux",
+        "DHCP failover cluster on Linux",
         "Exchange SE DAG, four members, on Linux",
         "Will Exchange 2016 ever work with our new forest? We cannot go to Exchange SE on Windows Server 2022 yet.",
     ],

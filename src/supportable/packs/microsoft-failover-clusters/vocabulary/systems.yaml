@@ -8,7 +8,7 @@ phrases:
     unless: ["(primary|secondary) ~ on {year}"]
     release_of: windows
   # Windows is tried for products that run nowhere else; that must not pass over another system that is named.
-  - {say: ["(on|under) linux {!(kvm|host|hypervisor)}"], when: {workload.product: [exchange-server, hyper-v]}, unless: ["(vm|virtual|guest)"], unknown: true, weak: true}
+  - {say: ["(on|under) linux {!(kvm|host|hypervisor)}"], when: {nodes.os.release: {family: windows}, workload.product: {is_not: sql-server}}, unless: ["(vm|virtual|guest)"], unknown: true, weak: true}
 
 implied:
   - {when: {workload.product: [exchange-server, hyper-v]}, tries: {nodes.os.release: windows}}
