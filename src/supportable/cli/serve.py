@@ -17,8 +17,9 @@ from supportable.cli.terminal import MET, Command, one_of, print_report, remark
 from supportable.errors import SupportableError, UsageError
 from supportable.pages.words import counted
 from supportable.serve.kept import keys
-from supportable.serve.kept.database import STEPS, open_database
+from supportable.serve.kept.database import open_database
 from supportable.serve.kept.folder import LOCAL, Folder
+from supportable.serve.kept.schema import STEPS
 
 if TYPE_CHECKING:
     from supportable.serve.kept.backup import Contents

@@ -52,7 +52,7 @@ def _make(database: Database, who: Who, *, kind: str, lasts: timedelta, name: st
     secret = ("sup_" if kind == TOKEN else "") + token_urlsafe(32)
     database.write("DELETE FROM keys WHERE ends_at <= ?", now())
     values = (_digest(secret), kind, who.tenant, who.person, name, who.may, now(), now(lasts))
-    database.write("INSERT INTO keys VALUES (?, ?, ?, ?, ?, ?, ?, ?)", *values)
+    database.write("INSERT INTO keys (digest, kind, tenant, person, name, may, made_at, ends_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)", *values)
     return secret
 
 

@@ -1,0 +1,3 @@
+"""The tables of notifications (schema 3)."""
+
+OUTBOX_TABLES = ""
