@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import fcntl
 import os
-import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -13,31 +12,10 @@ from pathlib import Path
 
 import pytest
 
-TOOLS = (
-    "pacemakerd",
-    "corosync",
-    "crm_mon",
-    "crm_resource",
-    "crm_standby",
-    "crm_attribute",
-    "cibadmin",
-    "ip",
-    "nsenter",
-    "unshare",
-    "pgrep",
-)
+from prerequisites import program, require
+
+TOOLS = "pacemakerd corosync crm_mon crm_resource crm_standby crm_attribute cibadmin ip nsenter unshare pgrep"
 SYSTEM = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-
-
-def missing() -> str:
-    """Why no cluster can be started here, `""` when one can."""
-    if os.geteuid() != 0:
-        return "starting cluster nodes needs root"
-    absent = [tool for tool in TOOLS if shutil.which(tool, path=f"{os.environ['PATH']}:{SYSTEM}") is None]
-    if absent:
-        return f"`{', '.join(absent)}` of the packages pacemaker, corosync, pacemaker-cli-utils, iproute2 cannot be found"
-    made = subprocess.run(["unshare", "--net", "--mount", "--uts", "--pid", "--fork", "true"], capture_output=True, text=True)
-    return "" if made.returncode == 0 else f"this machine makes no namespaces: {made.stderr.strip()}"
 
 
 def cluster_script(shared: Path) -> Path:
@@ -45,11 +23,10 @@ def cluster_script(shared: Path) -> Path:
     script = shared / "lab" / "three-node-cluster"
     if not script.is_file():
         pytest.skip("the script that starts a cluster is not in `shared`")
-    why = missing()
-    if why and os.environ.get("CI") == "true":
-        pytest.fail(f"CI is to show the real cluster, but {why}")
-    if why:
-        pytest.skip(why)
+    require(os.geteuid() == 0, "starting cluster nodes needs root: run the tests as root")
+    tools = {name: program(name) for name in TOOLS.split()}
+    tried = subprocess.run([tools["unshare"], "--net", "--mount", "--uts", "--pid", "--fork", "true"], capture_output=True, text=True)
+    require(tried.returncode == 0, f"cannot create namespaces ({tried.stderr.strip()}): use a virtual machine or a privileged container")
     return script
 
 

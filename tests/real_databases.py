@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import platform
 import pwd
-import shutil
 import signal
 import socket
 import subprocess
@@ -19,6 +18,7 @@ import pytest
 import yaml
 
 from collecting import SYSTEM, Node
+from prerequisites import program, system_file
 
 PASSWORD = "Zq7 geheim-41"
 WAIT_S = 120
@@ -49,13 +49,6 @@ else
 fi
 """
 _OF_THE_MACHINE = ("uname", "hostname", "dpkg-query", "systemd-detect-virt")
-
-
-def require(what: str, packages: str, *found: object) -> None:
-    """Skip where a program is missing, and fail in CI."""
-    if not all(found):
-        reason = f"{what} is not installed: Debian's packages {packages}"
-        pytest.fail(reason) if os.environ.get("CI") == "true" else pytest.skip(reason)
 
 
 def free_ports(count: int) -> list[int]:
@@ -127,9 +120,8 @@ def servers() -> Iterator[Servers]:
 
 def start_patroni(lab: Servers) -> list[Node]:
     """Start two members that keep their state in Patroni's own Raft. They are called otherwise than their hosts."""
-    postgres = max(Path("/usr/lib/postgresql").glob("*/bin/postgres"), default=None)
-    require("Patroni", "patroni, python3-pysyncobj and postgresql", shutil.which("patroni", path=SYSTEM), postgres)
-    assert postgres is not None
+    program("patroni")
+    postgres = system_file("/usr/lib/postgresql/*/bin/postgres")
     ports = free_ports(6)
     rafts, nodes = [f"127.0.0.1:{port}" for port in ports[:2]], []
     for at, name in enumerate(("pg1", "pg2")):
@@ -173,8 +165,9 @@ def start_patroni(lab: Servers) -> list[Node]:
 
 def start_galera(lab: Servers) -> list[Node]:
     """Start three members, known to each other by address."""
-    programs = [shutil.which(name, path=SYSTEM) for name in ("mariadbd", "mariadb", "mariadb-install-db")]
-    require("MariaDB with Galera", "mariadb-server-core, mariadb-client-core and galera-4", *programs, PROVIDER.exists())
+    for name in ("mariadbd", "mariadb", "mariadb-install-db"):
+        program(name)
+    system_file(str(PROVIDER))
     ports, addresses = free_ports(9), ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
     small = ["innodb_buffer_pool_size=16M", "innodb_log_file_size=4M", "innodb_flush_log_at_trx_commit=0", "innodb_use_native_aio=0"]
     install = ["--no-defaults", f"--datadir={lab.data}/gal1", "--auth-root-authentication-method=normal", "--skip-test-db"]

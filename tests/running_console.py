@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import time
@@ -13,7 +12,6 @@ from functools import cache
 from pathlib import Path
 
 import httpx
-import pytest
 from jsonschema import Draft202012Validator
 
 from command_runs import without_pandas
@@ -30,12 +28,6 @@ MAIL = [(str(one.relative_to(EXAMPLES)), one.read_bytes()) for one in sorted((EX
 DAY = "2026-12-18"
 """Answers change with the calendar, so the consoles of tests live on one day."""
 _BEGUN = time.monotonic()
-
-
-def program(*names: str) -> str:
-    """Return where a program is. Where CI runs, it must be there."""
-    found = next(filter(None, map(shutil.which, names)), None)
-    return found or (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)(f"`{names[0]}` is not installed")
 
 
 def serve(folder: Path, *arguments: str, before: str = "", day: str = DAY) -> subprocess.Popen:

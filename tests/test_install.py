@@ -11,6 +11,8 @@ from zipfile import ZipFile
 
 import pytest
 
+from prerequisites import program
+
 ROOT = Path(__file__).parents[1]
 SYSTEMS = {
     "Exchange SE DAG on Windows Server 2022, physical": "Supported by Microsoft",
@@ -32,6 +34,7 @@ def run(*arguments: object, **environment: str) -> str:
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory) -> Path:
     """The wheel of the last commit."""
+    program("git")
     folder = tmp_path_factory.mktemp("wheel")
     run("-m", "pip", "wheel", "--quiet", "--no-deps", "--wheel-dir", folder, f"git+file://{ROOT}")
     return next(folder.glob("*.whl"))
@@ -69,8 +72,8 @@ def test_what_was_installed_answers(site, tmp_path):
 
 def test_the_first_run_after_installing_parses_no_pack(site, tmp_path):
     """With an empty cache, `ask` answers from what the wheel brought prebuilt."""
-    program = "import sys; from supportable.cli import main; main(['ask', 'RHEL 9 HA cluster without fencing']); print(*sys.modules)"
-    said = run("-c", program, PYTHONPATH=str(site), SUPPORTABLE_CACHE=str(tmp_path))
+    script = "import sys; from supportable.cli import main; main(['ask', 'RHEL 9 HA cluster without fencing']); print(*sys.modules)"
+    said = run("-c", script, PYTHONPATH=str(site), SUPPORTABLE_CACHE=str(tmp_path))
 
     assert "Not supported by Red Hat" in said
     assert {"supportable.policy.parse", "supportable.policy.parse_vocabulary"}.isdisjoint(said.split())
@@ -81,8 +84,8 @@ def test_an_older_python_gets_a_sentence():
     first = ("src/supportable/__init__.py", "src/supportable/cli/__init__.py")
     for name in first:
         ast.parse((ROOT / name).read_text(), feature_version=(3, 8))
-    program = "import sys; sys.version_info = (3, 9, 18); import supportable.cli"
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, timeout=60)
+    script = "import sys; sys.version_info = (3, 9, 18); import supportable.cli"
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, timeout=60)
 
     assert (done.returncode, done.stdout) == (1, "")
     assert done.stderr.startswith("supportable needs Python 3.11 or later, and this is 3.9: ")

@@ -8,6 +8,7 @@ import subprocess
 
 import pytest
 
+from prerequisites import program
 from supportable.authoring.freshness import paragraphs, words_of
 
 PAGE = """\
@@ -60,10 +61,10 @@ rows:
 
 def git(folder, *arguments, day="2025-01-02"):
     """Run git in a repository of the test, on a day."""
-    stamp = f"{day}T12:00:00Z"
+    git_path, stamp = program("git"), f"{day}T12:00:00Z"
     own = {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_AUTHOR_DATE": stamp, "GIT_COMMITTER_DATE": stamp}
     names = ("-c", "user.name=t", "-c", "user.email=t@vendor.example", "-c", "protocol.file.allow=always")
-    done = subprocess.run(["git", *names, *map(str, arguments)], cwd=folder, env={**os.environ, **own}, capture_output=True, text=True)
+    done = subprocess.run([git_path, *names, *map(str, arguments)], cwd=folder, env={**os.environ, **own}, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return done.stdout.strip()
 

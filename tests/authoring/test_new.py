@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from prerequisites import program
 from shipped import CACHE
 from supportable.authoring.keeping import pack_table
 from supportable.authoring.sentences import sentences
@@ -205,7 +206,7 @@ def test_a_release_without_a_way_out_is_told_with_the_clause_in_the_way(run):
 def test_a_change_is_told_in_words_and_by_a_deployment(run, tmp_path):
     """`policy diff` names what was added and changed, and its witness gets the level before and after that it says."""
     old = follow_the_guide(run)
-    subprocess.run(["git", "init", "-q", "."], check=True)
+    subprocess.run([program("git"), "init", "-q", "."], check=True)
     subprocess.run(["git", "add", "."], check=True)
     subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@b.example", "commit", "-qm", "old"], check=True)
     file = old / "clauses" / "agreement-2026.yaml"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -12,6 +11,7 @@ import pytest
 import tree_sitter
 import tree_sitter_powershell
 
+import prerequisites
 from supportable.cli.commands import FORMATS, every_command, top_commands
 from supportable.cli.completion import SCRIPTS, following
 
@@ -59,8 +59,7 @@ def test_values_are_those_that_the_option_takes():
 @pytest.mark.parametrize("shell", SHELLS)
 def test_a_shell_completes(shell, tmp_path):
     """The shell itself takes the script, and gets options, commands of a group, and files where nothing else fits."""
-    if shutil.which(shell) is None:
-        pytest.fail(f"{shell} is not installed") if os.environ.get("CI") == "true" else pytest.skip(f"{shell} is not installed")
+    prerequisites.program(shell)
     (tmp_path / "examples").mkdir()
     program = tmp_path / "bin" / "supportable"
     program.parent.mkdir()

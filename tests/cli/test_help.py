@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import os
-import shutil
 import subprocess
 from pathlib import Path
 
-import pytest
-
+from prerequisites import program
 from supportable.cli.commands import every_command
 
 PAGE = Path(__file__).parents[2] / "docs" / "supportable.1"
@@ -39,8 +36,6 @@ def test_the_manual_page_is_current_and_names_every_command(command):
 
 def test_the_manual_page_is_read_without_a_warning():
     """groff has nothing to say about it."""
-    if shutil.which("groff") is None:
-        pytest.fail("groff is not installed") if os.environ.get("CI") == "true" else pytest.skip("groff is not installed")
-    done = subprocess.run(["groff", "-man", "-Tutf8", "-ww", str(PAGE)], capture_output=True, text=True, timeout=60)
+    done = subprocess.run([program("groff"), "-man", "-Tutf8", "-ww", str(PAGE)], capture_output=True, text=True, timeout=60)
 
     assert done.stderr == "" and "Judge evidence by the policies" in done.stdout

@@ -27,6 +27,7 @@ from hypothesis import strategies as st
 
 from fleets import drawn
 from postgresql_server import NOBODY, PASSWORD, Server
+from prerequisites import program
 from supportable.errors import OutputError, UsageError
 from supportable.fleet.output.outputs import open_output
 
@@ -414,7 +415,8 @@ def small_disk(tmp_path) -> Iterator[Path]:
     """A disk of 64 kilobytes."""
     disk = tmp_path / "disk"
     disk.mkdir()
-    if os.geteuid() != 0 or subprocess.run(["mount", "-t", "tmpfs", "-o", "size=64k", "none", str(disk)], capture_output=True).returncode:
+    mount = program("mount")
+    if os.geteuid() != 0 or subprocess.run([mount, "-t", "tmpfs", "-o", "size=64k", "none", str(disk)], capture_output=True).returncode:
         pytest.skip("only root may mount a small disk, and not in every container")
     yield disk
     subprocess.run(["umount", str(disk)], check=True)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 import subprocess
 from collections import Counter
 
@@ -12,6 +11,7 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
+from prerequisites import program
 from supportable.errors import DeploymentFileError, SupportableError, UsageError
 from supportable.evidence.readers.deployment_file import READER
 from supportable.evidence.readers.reader import Evidence
@@ -441,13 +441,12 @@ def test_changes_that_no_file_could_say_are_refused(changes, told):
     assert "\nhint: " in str(caught.value)
 
 
-@pytest.mark.skipif(shutil.which("patch") is None, reason="`patch` is not installed")
 def test_the_difference_is_one_that_patch_takes(tmp_path):
     """Applied by `patch`, the difference turns the old text into the new one; colours are there when asked for."""
     new = rewritten(BLOCK, "d.yaml", [Change("nodes", "EXN3", ADDED), Change("contracts", "contract 2", REMOVED)])
     told = difference(BLOCK, new, "d.yaml")
     (tmp_path / "d.yaml").write_text(BLOCK, newline="")
-    subprocess.run(["patch", "--binary", "-s", "d.yaml"], input=told.encode(), cwd=tmp_path, check=True)
+    subprocess.run([program("patch"), "--binary", "-s", "d.yaml"], input=told.encode(), cwd=tmp_path, check=True)
 
     assert (tmp_path / "d.yaml").read_bytes().decode() == new
     assert "\x1b" not in told

@@ -9,6 +9,7 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+from prerequisites import require
 from shipped import shipped_packs
 from supportable import Advisor, SupportableError
 from supportable.errors import PackError
@@ -197,8 +198,12 @@ def model():
     """The folder of a downloaded model."""
     from huggingface_hub import hf_hub_download
 
-    hf_hub_download("Xenova/all-MiniLM-L6-v2", "onnx/model.onnx")
-    return Path(hf_hub_download("Xenova/all-MiniLM-L6-v2", "tokenizer.json")).parent
+    name = "Xenova/all-MiniLM-L6-v2"
+    try:
+        hf_hub_download(name, "onnx/model.onnx")
+        return Path(hf_hub_download(name, "tokenizer.json")).parent
+    except OSError as error:
+        return require(None, f"the model {name} cannot be downloaded ({type(error).__name__}): run once with access to huggingface.co")
 
 
 def test_vectors_put_the_rule_of_the_same_meaning_first(ours, model, tmp_path):

@@ -8,7 +8,8 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
-from running_console import EXAMPLES, FENCING_OFF, INVENTORY, MAIL, program
+from prerequisites import program
+from running_console import EXAMPLES, FENCING_OFF, INVENTORY, MAIL
 from supportable.serve.application import ROUTES
 from supportable.serve.kept.answers import system_id
 from supportable.serve.kept.sources import Source

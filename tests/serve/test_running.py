@@ -14,7 +14,8 @@ from pathlib import Path
 from dockerfile_parse import DockerfileParser
 
 from doc_examples import ROOT, blocks, commands
-from running_console import Console, program
+from prerequisites import program
+from running_console import Console
 from supportable.cli.commands import every_command, spelled_out
 from supportable.cli.terminal import parser_of
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import getpass
 import os
-import shutil
 import signal
 import socket
 import subprocess
@@ -14,17 +13,14 @@ from pathlib import Path
 import pytest
 
 from lab_runs import NOTE, gone, performed
+from prerequisites import program
 from supportable.trials.trial import APPEARED
 
 
 @pytest.fixture
 def host(tmp_path, monkeypatch):
     """A real sshd with keys of its own. `ssh` on the path is the real client, told where that server and its keys are."""
-    path = f"{os.environ['PATH']}:/usr/sbin:/sbin"
-    server, client = shutil.which("sshd", path=path), shutil.which("ssh")
-    if server is None or client is None:
-        why = "OpenSSH's `sshd` and `ssh` (packages openssh-server, openssh-client) cannot be found"
-        (pytest.fail if os.environ.get("CI") == "true" and os.geteuid() == 0 else pytest.skip)(why)
+    server, client = program("sshd"), program("ssh")
     if os.geteuid() == 0:
         Path("/run/sshd").mkdir(exist_ok=True)
     home = tmp_path / "ssh"

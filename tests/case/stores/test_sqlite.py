@@ -18,6 +18,7 @@ from random import Random
 import pytest
 
 from case_logs import AT, execute, log_of
+from prerequisites import program
 from supportable.case.events import append
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
@@ -238,7 +239,8 @@ def test_a_full_disk_loses_nothing(tmp_path, opened):
     """On a disk of one megabyte, the append says that it is full; every event before it is there."""
     disk = tmp_path / "disk"
     disk.mkdir()
-    if os.geteuid() != 0 or subprocess.run(["mount", "-t", "tmpfs", "-o", "size=1m", "none", str(disk)], capture_output=True).returncode:
+    mount = program("mount")
+    if os.geteuid() != 0 or subprocess.run([mount, "-t", "tmpfs", "-o", "size=1m", "none", str(disk)], capture_output=True).returncode:
         pytest.skip("only root may mount a small disk, and not in every container")
     try:
         said = fill(disk / "cases.sqlite", 0)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import shutil
 import subprocess
 import sys
 import time
@@ -12,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from prerequisites import program
 from real_cluster import SYSTEM, alone, cluster_script
 from supportable.checking import read_evidence
 from supportable.evidence.read import Reading
@@ -138,8 +138,7 @@ def states(bundle: Path) -> dict[str, str]:
 def test_collecting_on_a_node_writes_nothing_but_the_bundle(cluster):
     """Every file that the command and all its children open for writing, make, rename or remove is the bundle, a null device, or a queue
     between a query and the daemon that answers it."""
-    if shutil.which("strace") is None:
-        pytest.fail("`strace` is not installed") if os.environ.get("CI") == "true" else pytest.skip("`strace` is not installed")
+    program("strace")
     trace, place = cluster.folder / "trace", cluster.folder / "traced.tar.gz"
     calls = (
         "trace=open,openat,creat,unlink,unlinkat,rename,renameat,renameat2,mkdir,mkdirat,rmdir,link,linkat,symlink,symlinkat,"

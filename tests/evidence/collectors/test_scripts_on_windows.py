@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 from pathlib import Path
 
-import pytest
-
+from prerequisites import program
 from supportable.checking import read_evidence
 from supportable.evidence.collectors.script import script
 
@@ -34,9 +32,7 @@ foreach ($File in Get-ChildItem -Filter *.commands) {
 
 def test_the_pasted_output_of_the_cmdlets_is_read(tmp_path):
     """sqlcmd is the same as on Linux, and is tested there."""
-    pwsh = shutil.which("pwsh")
-    if pwsh is None:
-        (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)("PowerShell 7 (`pwsh`) is not on PATH")
+    pwsh = program("pwsh")
     for product, (cluster, _) in SCRIPTS.items():
         lines = script(product, windows=True, width=100).splitlines()
         (tmp_path / f"{cluster}.commands").write_text("\n".join(line for line in lines if line.startswith("Get-")))

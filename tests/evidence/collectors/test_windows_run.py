@@ -8,13 +8,13 @@ from __future__ import annotations
 import json
 import os
 import re
-import shutil
 import subprocess
 from importlib.resources import files
 from pathlib import Path
 
 import pytest
 
+from prerequisites import program
 from supportable.evidence.read import read_evidence
 from supportable.facts.fact import ABSENT, Known
 
@@ -54,9 +54,7 @@ DAY = ("--as-of", "2026-12-26")
 @pytest.fixture(scope="module")
 def collected(tmp_path_factory) -> Path:
     """The folder that one run of PowerShell fills, for all clusters."""
-    pwsh = shutil.which("pwsh")
-    if pwsh is None:
-        (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)("PowerShell 7 (`pwsh`) is not on PATH")
+    pwsh = program("pwsh")
     folder = tmp_path_factory.mktemp("windows")
     script = str(files("supportable.evidence.collectors") / "windows.ps1")
     quiet = {"POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "HOME": str(folder), "NO_COLOR": "1"}

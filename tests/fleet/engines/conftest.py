@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import shutil
 import socket
 import warnings
 from collections.abc import Callable
@@ -12,6 +10,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
+from prerequisites import program
 from supportable.fleet.engines import duckdb
 from supportable.fleet.engines.arrow import results_of
 from supportable.policy.clauses import Pack
@@ -28,9 +27,7 @@ JAVA_OPTIONS = (
 @pytest.fixture(scope="session")
 def spark():
     """A Spark session on this machine, the only one of a run; its Java serves Spark Connect, too."""
-    if shutil.which("java") is None:
-        problem = "SPARK IS NOT TESTED: there is no Java on this machine (Debian: apt-get install default-jre-headless)"
-        pytest.fail(problem) if os.environ.get("CI") == "true" else pytest.skip(problem)
+    program("java")
     with warnings.catch_warnings(), pytest.MonkeyPatch.context() as patch:
         patch.setenv("SPARK_SUBMIT_OPTS", JAVA_OPTIONS)
         # Spark's own calls of Python warn about things nobody here can change.
