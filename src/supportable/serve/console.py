@@ -12,6 +12,7 @@ from supportable.advisor import Advisor
 from supportable.policy.load import whole_packs
 from supportable.policy.question import Question
 from supportable.serve import clock
+from supportable.serve.config import Settings
 from supportable.serve.kept.folder import Folder
 from supportable.serve.policies import Policies, policies_of
 from supportable.serve.recent import Recent
@@ -22,7 +23,8 @@ from supportable.serve.work.workers import Limits, Progress, Workers
 READING, REPORTING = Limits(time_s=60, memory_mb=1_000), Limits(time_s=600, memory_mb=2_000)
 WAIT_S = 5
 """So long a request waits for a report, before it is told to come again."""
-DEPLOYMENTS_MAX = 2_000
+DEPLOYMENTS_MAX = 20_000
+STATUSES_CACHED = 2_000
 REPORTS_KEPT = 24
 _WAITERS = 10
 """Of the server's forty threads; the others stay free for questions."""
@@ -31,13 +33,13 @@ _WAITERS = 10
 class Console:
     """One for a server; any thread may use it. `question` has the packs beside those that ship, and their cache."""
 
-    def __init__(self, folder: Folder, question: Question) -> None:
-        self.folder, self._question = folder, question
+    def __init__(self, folder: Folder, question: Question, settings: Settings | None = None) -> None:
+        self.folder, self._question, self.settings = folder, question, settings or Settings()
         self.advisor = Advisor(packs=question.packs)
         # Two lanes, so that no plan holds up an upload.
         self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
         self.renewal = Renewal(folder, self.advisor, self.question)
-        self.standings: Recent[Any] = Recent(DEPLOYMENTS_MAX)
+        self.standings: Recent[Any] = Recent(STATUSES_CACHED)
         self.loaded_cases: Recent[Any] = Recent(8)
         self.notices: Recent[list[str]] = Recent(100)
         """What new evidence changed in a case, for the page that its writer sees next."""

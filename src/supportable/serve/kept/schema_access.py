@@ -25,7 +25,8 @@ ACCESS_TABLES = """
     );
     CREATE INDEX case_systems_by_deployment ON case_systems (tenant, deployment);
     CREATE TABLE node_reports (
-        tenant TEXT NOT NULL, deployment TEXT NOT NULL, node TEXT NOT NULL, heard_at TEXT NOT NULL, digest TEXT NOT NULL,
+        tenant TEXT NOT NULL, deployment TEXT NOT NULL, node TEXT NOT NULL, heard_at TEXT NOT NULL, collected_at TEXT NOT NULL,
+        digest TEXT NOT NULL,
         PRIMARY KEY (tenant, deployment, node), FOREIGN KEY (tenant, deployment) REFERENCES deployments ON DELETE CASCADE
     );
 """

@@ -1,0 +1,79 @@
+"""The people who have signed in. Their groups are stored, not their roles, so that a changed configuration applies at once."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from datetime import timedelta
+from itertools import chain, count
+from typing import NamedTuple
+
+from supportable.serve import clock
+from supportable.serve.access.roles import UNLIMITED, Who
+from supportable.serve.config import Settings
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
+
+SESSION_LASTS = timedelta(hours=12)
+"""After this the provider is asked again, and so a change of groups takes effect."""
+_NAME_MAX = 100
+_COLUMNS = "SELECT account, name, email, member_of, seen_at FROM people WHERE tenant = ?"
+
+
+class Person(NamedTuple):
+    """`account` is the provider's permanent id. `name` is unique and never changes, because cases name their owners by it."""
+
+    account: str
+    name: str
+    email: str
+    groups: tuple[str, ...]
+    seen_at: str = ""
+
+    def who(self, settings: Settings) -> Who:
+        """Return the person with the roles of their groups, as a reader."""
+        grants = tuple(grant for grant in settings.grants if grant.group in self.groups)
+        return Who(LOCAL, self.name, UNLIMITED, self.account, grants).acting("read")
+
+
+def _people(rows: Iterable[Iterable[str]]) -> list[Person]:
+    return [Person(account, name, email, tuple(json.loads(groups)), seen_at) for account, name, email, groups, seen_at in rows]
+
+
+def everybody(database: Database) -> list[Person]:
+    """Return all people, by name."""
+    return sorted(_people(database.rows(_COLUMNS, LOCAL)), key=lambda person: person.name.casefold())
+
+
+def by_account(database: Database, account: str) -> Person | None:
+    """Return the person with an account."""
+    return next(iter(_people(database.rows(f"{_COLUMNS} AND account = ?", LOCAL, account))), None)
+
+
+def by_name(database: Database, settings: Settings, name: str) -> tuple[Person, Who] | None:
+    """Return the person with a name, in any letter case, and their rights; `None` if there is none, or they have no role."""
+    person = next((person for person in everybody(database) if person.name.casefold() == name.casefold()), None)
+    return (person, person.who(settings)) if person and person.who(settings).grants else None
+
+
+def record(database: Database, person: Person) -> Person:
+    """Store what the provider says about a person now, and return them under their stored name."""
+    database.begin()
+    known = by_account(database, person.account)
+    person = person._replace(name=known.name if known else _free_name(database, person.name), seen_at=clock.now())
+    database.write(
+        """INSERT INTO people VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, account) DO UPDATE SET
+        email = excluded.email, member_of = excluded.member_of, seen_at = excluded.seen_at""",
+        *(LOCAL, person.account, person.name, person.email, json.dumps(person.groups), person.seen_at),
+    )
+    return person
+
+
+def _free_name(database: Database, wanted: str) -> str:
+    taken, stem = {person.name.casefold() for person in everybody(database)}, wanted[:_NAME_MAX]
+    return next(name for name in chain([stem], (f"{stem} ({number})" for number in count(2))) if name.casefold() not in taken)
+
+
+def end_access(database: Database, account: str) -> int:
+    """End a person's sessions and tokens, and return how many there were. They have no role until they sign in again."""
+    database.write("UPDATE people SET member_of = '[]' WHERE tenant = ? AND account = ?", LOCAL, account)
+    return database.write("DELETE FROM keys WHERE tenant = ? AND account = ?", LOCAL, account)

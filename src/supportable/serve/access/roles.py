@@ -1,0 +1,78 @@
+"""Roles and rights. A request needs its right twice: from the key that it came with, and from a role of the key's person."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+VIEWER, ENGINEER, ADMINISTRATOR = "viewer", "engineer", "administrator"
+_READING = ("judge", "calendar", "metrics", "read")
+ROLES = {
+    VIEWER: _READING,
+    ENGINEER: (*_READING, "write", "send"),
+    ADMINISTRATOR: (*_READING, "write", "send", "audit", "manage"),
+}
+"""The rights of each role, from the least to the most."""
+TOKEN_RIGHTS = {
+    "read": _READING,
+    "write": (*_READING, "write"),
+    "judge": ("judge",),
+    "calendar": ("calendar",),
+    "metrics": ("metrics",),
+    "send": ("send",),
+    "audit": ("audit",),
+}
+"""The rights of each kind of token."""
+UNLIMITED = "unlimited"
+"""In place of a kind of token, for a browser: only the person's roles limit it."""
+
+
+class Grant(NamedTuple):
+    """A role for the members of a group, over the systems of some owners or, with `None`, of all."""
+
+    group: str
+    role: str
+    owners: tuple[str, ...] | None = None
+
+
+OPERATOR = (Grant("", ADMINISTRATOR),)
+"""The grants of keys made on the command line: the operator can read and change the database anyway."""
+
+
+class Who(NamedTuple):
+    """The sender of a request.
+
+    `account` identifies a person who signed in, and is empty for the operator. `token` is the id of the token that was used, and
+    `token_name` its name. `owners` limits this request to their systems, and is `None` for all; `acting` sets it.
+    """
+
+    tenant: str
+    person: str
+    may: str = "write"
+    account: str = ""
+    grants: tuple[Grant, ...] = OPERATOR
+    token: str = ""
+    token_name: str = ""
+    owners: tuple[str, ...] | None = None
+
+    @property
+    def role(self) -> str:
+        """The highest role, or an empty string."""
+        return next((role for role in reversed(ROLES) if any(grant.role == role for grant in self.grants)), "")
+
+    def key_allows(self, right: str) -> bool:
+        """Whether the token or browser key has a right, whatever the roles are."""
+        return self.may == UNLIMITED or right in TOKEN_RIGHTS.get(self.may, ())
+
+    def can(self, right: str) -> bool:
+        """Whether both the key and a role have a right."""
+        return self.key_allows(right) and any(right in ROLES[grant.role] for grant in self.grants)
+
+    def acting(self, right: str) -> Who:
+        """Return the same sender, limited to the owners for which a role gives this right.
+
+        >>> who = Who("local", "eva", grants=(Grant("staff", VIEWER), Grant("dba", ENGINEER, ("Contoso",))))
+        >>> who.acting("read").owners, who.acting("write").owners, who.acting("manage").owners
+        (None, ('Contoso',), ())
+        """
+        limits = [grant.owners for grant in self.grants if right in ROLES[grant.role]]
+        return self._replace(owners=None if None in limits else tuple(sorted({owner for owners in limits for owner in owners or ()})))

@@ -1,0 +1,80 @@
+"""Which deployments, systems, cases and fleets a sender may see. What they may not see is reported as not existing.
+
+A fleet's files and reports mix all owners, so they are for unlimited senders only; the others see their rows among the systems. A case
+belongs to the owner of the deployment that it was opened for. One that was imported or opened on the command line has no owner.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+from supportable.serve.access.roles import Who
+from supportable.serve.kept.answers import NO_OWNER
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.summaries import term
+from supportable.serve.refusals import Refusal, not_found
+
+_UNOWNED = ("tenant", "pack", "clause", "name", "digest")
+"""The parts of addresses that name nothing of an owner. A digest is looked up within its case."""
+
+
+class Hidden(Refusal):
+    """The same reply as for something that does not exist; the audit log records it as a refusal."""
+
+    def __init__(self, what: str) -> None:
+        missing = not_found(what)
+        super().__init__(missing.status, missing.message, missing.hint)
+
+
+def sees_owner(who: Who, owner: str) -> bool:
+    """Whether a sender may see the systems of an owner; an empty owner stands for none."""
+    return who.owners is None or (term(owner) or NO_OWNER) in who.owners
+
+
+def _sees(query: str) -> Callable[[Database, Who, str], bool]:
+    def sees(database: Database, who: Who, name: str) -> bool:
+        return who.owners is None or any(sees_owner(who, owner) for (owner,) in database.rows(query, who.tenant, name))
+
+    return sees
+
+
+sees_deployment = _sees("SELECT owner FROM deployments WHERE tenant = ? AND id = ?")
+sees_case = _sees("SELECT owner FROM case_systems WHERE tenant = ? AND case_id = ?")
+_SEES: Mapping[str, Callable[[Database, Who, str], bool]] = {
+    "deployment": sees_deployment,
+    "case": sees_case,
+    "system": _sees("SELECT owner FROM systems WHERE tenant = ? AND id = ?"),
+    "fleet": lambda _database, who, _name: who.owners is None,
+}
+
+
+def check_visible(database: Database, who: Who, what: str, name: str) -> None:
+    """Refuse a part of an address that the sender may not act on. A kind of part that is not listed here is a defect, never allowed."""
+    if what in _UNOWNED or _SEES[what](database, who, name):
+        return
+    if who.can("read") and _SEES[what](database, who.acting("read"), name):
+        raise Refusal(403, f"you may view this {what}, but not change it", "ask an administrator for the engineer role for its owner")
+    raise Hidden(what)
+
+
+def visible_cases(database: Database, who: Who) -> Callable[[str], bool]:
+    """Return a test for the ids of cases, made with one query."""
+    if who.owners is None:
+        return lambda _case: True
+    rows = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = ?", who.tenant)
+    return {case for case, owner in rows if sees_owner(who, owner)}.__contains__
+
+
+def narrowed_owners(who: Who, owner: str) -> tuple[str, ...] | None:
+    """Return the owners to select for a filter by one owner, or by none."""
+    return who.owners if not owner else (owner,) if who.owners is None or owner in who.owners else ()
+
+
+def owner_to_assign(who: Who, owner: str) -> str:
+    """Return the owner for a deployment that the sender creates or reassigns: one of their own, by default their only one."""
+    if sees_owner(who, owner):
+        return owner
+    assert who.owners is not None
+    if not owner and len(who.owners) == 1:
+        return who.owners[0]
+    raise Refusal(403 if owner else 422, "the owner must be one whose systems you may change", f"use one of: {', '.join(who.owners)}")

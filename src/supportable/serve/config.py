@@ -1,0 +1,142 @@
+"""The settings of a team server: `--url`, and the configuration file with sign-in, roles and notifications."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from supportable.errors import Place, Problem, UsageError, reason_of
+from supportable.files.addresses import address_problem, origin_of
+from supportable.files.strict_yaml import read_marked
+from supportable.files.yaml_checks import Problems, one_of, place_of
+from supportable.files.yaml_nodes import Node, Table
+from supportable.serve import config_values as values
+from supportable.serve.access.roles import ADMINISTRATOR, ROLES, Grant
+from supportable.serve.notify.settings import Notifications, read_notifications
+
+PROXY_SECRET_MIN = 32
+_HEADERS = {
+    "secret_header": "X-Supportable-Secret",
+    "user_header": "X-Forwarded-User",
+    "name_header": "X-Forwarded-Preferred-Username",
+    "email_header": "X-Forwarded-Email",
+    "groups_header": "X-Forwarded-Groups",
+}
+
+
+@dataclass(frozen=True)
+class OpenId:
+    """An OpenID Connect provider, and this server's registration with it."""
+
+    issuer: str
+    client_id: str
+    client_secret: str = field(repr=False)
+    scopes: tuple[str, ...]
+    groups_claim: str
+
+
+@dataclass(frozen=True)
+class Proxy:
+    """A reverse proxy that signs people in, and the headers in which it names them."""
+
+    secret: str = field(repr=False)
+    secret_header: str
+    user_header: str
+    name_header: str
+    email_header: str
+    groups_header: str
+
+
+@dataclass(frozen=True)
+class Settings:
+    """The defaults are those of a console for one person. `url` and `sign_in` are either both set or both empty."""
+
+    url: str = ""
+    sign_in: OpenId | Proxy | None = None
+    grants: tuple[Grant, ...] = ()
+    notifications: Notifications | None = None
+
+
+def read_config(file: Path) -> Settings:
+    """Return the settings of a configuration file, or raise all its problems."""
+    try:
+        data = file.read_bytes()
+    except OSError as error:
+        raise UsageError(f"the configuration cannot be read: {reason_of(error)}", Place(str(file)), "docs/team.md has an example") from None
+    tree, unreadable = read_marked(data, str(file))
+    problems, settings = Problems(unreadable), Settings()
+    if tree is not None:
+        settings = _settings(values.table(tree, ("sign_in", "access", "notifications"), problems), problems)
+    elif not problems:
+        problems.append(Problem("the configuration is empty", Place(str(file)), "docs/team.md has an example"))
+    if problems:
+        error = UsageError(problems[0].message)
+        error.problems = tuple(problems)
+        raise error
+    return settings
+
+
+def with_url(settings: Settings, url: str) -> Settings:
+    """Return settings with the public URL. Other machines are served only with a sign-in."""
+    if url and (why := address_problem(url)):
+        raise UsageError(f"`--url` {why}", None, "give the URL that people open, such as https://supportable.example.com")
+    if url and (urlsplit(url).path.strip("/") or "?" in url or "#" in url):
+        raise UsageError("`--url` must not have a path", None, "give the console a host name of its own")
+    if url and settings.sign_in is None:
+        raise UsageError("`--url` needs a sign-in", None, "use `--config FILE` with `sign_in: oidc` or `sign_in: proxy`; see docs/team.md")
+    if settings.sign_in is not None and not url:
+        raise UsageError("the configuration has `sign_in`, which needs `--url`", None, "give the URL that people open")
+    return Settings(url and origin_of(url), settings.sign_in, settings.grants, settings.notifications)
+
+
+def _settings(top: Table, problems: Problems) -> Settings:
+    sign_in, notifications = top.get("sign_in"), top.get("notifications")
+    grants = tuple(_grant(node, problems) for node in values.items(top.get("access")))
+    if sign_in is not None and not grants:
+        problems.say("`access` is missing, so nobody could sign in", top.place, "add `access: [{group: NAME, role: administrator}]`")
+    if sign_in is None and grants:
+        problems.say("`access` has no effect without `sign_in`", place_of(top, "access"), "add `sign_in`, or remove `access`")
+    return Settings(
+        sign_in=None if sign_in is None else _sign_in(sign_in, problems),
+        grants=grants,
+        notifications=None if notifications is None else read_notifications(notifications, problems),
+    )
+
+
+def _grant(node: Node, problems: Problems) -> Grant:
+    entry = values.table(node, ("group", "role", "owners"), problems)
+    role, owners = one_of(values.text(entry, "role", problems), ROLES, entry, "role", problems), values.texts(entry, "owners", problems)
+    if role == ADMINISTRATOR and owners is not None:
+        problems.say("an administrator cannot be limited to owners", place_of(entry, "owners"), "use `role: engineer`, or remove `owners`")
+    return Grant(values.text(entry, "group", problems), role, owners)
+
+
+def _sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
+    section = values.table(node, ("oidc", "proxy"), problems)
+    oidc, proxy = section.get("oidc"), section.get("proxy")
+    if oidc is not None and proxy is None:
+        return _open_id(values.table(oidc, ("issuer", "client_id", "client_secret_file", "scopes", "groups_claim"), problems), problems)
+    if proxy is not None and oidc is None:
+        return _proxy(values.table(proxy, ("secret_file", *_HEADERS), problems), problems)
+    problems.say("`sign_in` needs exactly one of `oidc` and `proxy`", node.place)
+    return None
+
+
+def _open_id(section: Table, problems: Problems) -> OpenId:
+    return OpenId(
+        issuer=values.url(section, "issuer", problems),
+        client_id=values.text(section, "client_id", problems),
+        client_secret=values.secret(section, "client_secret_file", problems),
+        scopes=tuple(dict.fromkeys(("openid", *(values.texts(section, "scopes", problems) or ("profile", "email"))))),
+        groups_claim=values.text(section, "groups_claim", problems, "groups"),
+    )
+
+
+def _proxy(section: Table, problems: Problems) -> Proxy:
+    headers = {key: values.text(section, key, problems, default) for key, default in _HEADERS.items()}
+    for key, name in headers.items():
+        if name and not re.fullmatch(r"[A-Za-z0-9-]+", name):
+            problems.say(f"`{name}` is not the name of a header", place_of(section, key), f"the default is {_HEADERS[key]}")
+    return Proxy(secret=values.secret(section, "secret_file", problems, shortest=PROXY_SECRET_MIN), **headers)

@@ -1,0 +1,69 @@
+"""Checked values of the console's configuration file. A wrong value adds a problem and comes back empty, so that all are reported."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+from supportable.errors import reason_of
+from supportable.files.addresses import address_problem
+from supportable.files.yaml_checks import Problems, known_keys, needed, place_of
+from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+
+
+def table(node: Node, keys: Iterable[str], problems: Problems) -> Table:
+    """Return a mapping that has only these keys."""
+    if not isinstance(node, Table):
+        problems.say("a mapping is expected here", node.place, f"its keys are {', '.join(keys)}")
+        return Table([], node.place)
+    known_keys(node, keys, problems)
+    return node
+
+
+def items(node: Node | None) -> list[Node]:
+    """Return the items of a list; a single value counts as a list of one."""
+    return [] if node is None else node.items if isinstance(node, Items) else [node]
+
+
+def text(parent: Table, key: str, problems: Problems, default: str | None = None) -> str:
+    """Return the text of a key, which is required unless there is a default."""
+    if default is not None and parent.get(key) is None:
+        return default
+    found = needed(parent, key, problems)
+    return found.text.strip() if found else ""
+
+
+def texts(parent: Table, key: str, problems: Problems) -> tuple[str, ...] | None:
+    """Return the texts of a list, or `None` if the key is absent. An empty list is a problem: it could be read as "all" or as "none"."""
+    if (node := parent.get(key)) is None:
+        return None
+    found = tuple(" ".join(item.text.split()) if isinstance(item, Scalar) else "" for item in items(node))
+    if not found or not all(found):
+        problems.say(f"`{key}` is empty or has an item that is not text", node.place, f"write `{key}: [first, second]`, or remove the key")
+    return found
+
+
+def url(parent: Table, key: str, problems: Problems) -> str:
+    """Return a URL that is safe to send secrets to: HTTPS, or HTTP on this machine."""
+    found = text(parent, key, problems)
+    if found and (why := address_problem(found)):
+        problems.say(f"`{key}` {why}", place_of(parent, key), "write a URL such as https://host.example.com")
+    return found
+
+
+def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) -> str:
+    """Return the one line of the file that a key names, relative to the configuration file."""
+    name, place = text(parent, key, problems), place_of(parent, key)
+    if not name:
+        return ""
+    try:
+        found = (Path(place.file).parent / name).read_bytes().decode("utf-8-sig").strip()
+    except (OSError, ValueError) as error:
+        why = reason_of(error) if isinstance(error, OSError) else "it is not UTF-8 text"
+        problems.say(f"the file of `{key}` cannot be read: {why}", place, "give the path of a file that holds only the secret")
+        return ""
+    if len(found) < shortest or re.search(r"[\0-\x1f]", found):
+        wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line"
+        problems.say(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
+    return found
