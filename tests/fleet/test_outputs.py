@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import gzip
+import io
 import json
 import os
 import sqlite3
@@ -29,7 +30,9 @@ from fleets import drawn
 from postgresql_server import NOBODY, PASSWORD, Server
 from prerequisites import program
 from supportable.errors import OutputError, UsageError
+from supportable.fleet.output.cells import csv_lines
 from supportable.fleet.output.outputs import open_output
+from supportable.pages.spreadsheet import escape_formula
 
 FILES = ["parquet", "csv", "jsonl", "ndjson", "csv.gz", "jsonl.gz", "ndjson.gz"]
 DATABASES = ["duckdb", "sqlite", "postgresql"]
@@ -239,6 +242,8 @@ import duckdb, psycopg, pyarrow.compute, pyarrow.dataset, pyarrow.parquet
 pyarrow.array([])  # The first array imports pandas, where that is installed.
 from supportable.errors import SupportableError
 from supportable.fleet.output import databases as fleet_databases, files as fleet_files, outputs
+from supportable.pages.spreadsheet import escape_formula
+from supportable.fleet.output.cells import csv_lines
 from supportable.fleet.output.outputs import open_output
 
 outputs.GROUP_ROWS = 4096
@@ -689,6 +694,18 @@ def test_the_command_writes_a_table(command, tmp_path):
     done = command(*line)
     assert done.returncode == 1 and "holds rows\nhint: " in done.stderr and "Traceback" not in done.stderr
     assert sorted(path.name for path in tmp_path.iterdir()) == ["i.csv", "m.yaml", "o.db"]
+
+
+def test_columns_and_single_cells_escape_the_same_formulas():
+    """A formula is escaped after any leading white space, and so is a cell that starts with a tab or a line break."""
+    spaces = [character for character in map(chr, range(0x3100)) if character.isspace()]
+    formulas = [f"{space}{sign}1" for space in ("", " \n ", *spaces) for sign in "=+-@"] + ["\ta", "\ra", "\na"]
+    plain = ["a=1", "a\n=1", " a", " ", "1", "'=1"]
+    written = csv_lines(pyarrow.table({"key": formulas + plain}), harmless=True).decode()
+    expected = [f"'{cell}" for cell in formulas] + plain
+
+    assert [cell for (cell,) in csv.reader(io.StringIO(written, newline=""))] == expected
+    assert [escape_formula(cell) for cell in formulas + plain] == expected
 
 
 def test_a_csv_for_a_spreadsheet_has_a_mark_and_no_formula(tmp_path):

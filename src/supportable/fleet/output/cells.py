@@ -10,6 +10,8 @@ import csv
 import io
 from typing import Any
 
+from supportable.pages.spreadsheet import FORMULA_START
+
 SEPARATOR = ";"
 """Between the items of a list, where a kind holds no lists."""
 _SAFE = b"-_.:/ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
@@ -42,7 +44,7 @@ def _harmless(texts: Any) -> Any:
     """Put an apostrophe before what begins as a formula does (OWASP, "CSV Injection")."""
     import pyarrow.compute as pc
 
-    formula = pc.match_substring_regex(texts, r"^[=+\-@\t\r]")
+    formula = pc.match_substring_regex(texts, FORMULA_START)
     return _replaced(texts, formula, lambda found: pc.binary_join_element_wise("'", found, ""))
 
 
