@@ -63,7 +63,7 @@ def bomb() -> bytes:
         ("bytes.xml", b"<cib>\xff\xfe\x00\xd8</cib>", "not well-formed"),
         ("codec.xml", b'<?xml version="1.0" encoding="unicode_escape"?><cib/>', "encoding"),
         ("empty.xml", b"", "the file is empty"),
-        ("nonsense", bytes(range(256)) * 4096, "no reader knows this format"),
+        ("nonsense", bytes(range(256)) * 4096, "the file format was not recognised"),
         ("bomb.zip", bomb, "bomb.zip"),
         ("torn.zip", lambda: bomb()[:2000], "torn.zip"),
     ],

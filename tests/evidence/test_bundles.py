@@ -149,14 +149,14 @@ def test_a_special_file_as_the_argument_is_wrong_use(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "pipe")
     with pytest.raises(UsageError, match="is a named pipe") as raised:
         opened(tmp_path / "pipe")
-    assert raised.value.hint == "save what it delivers to a file and name that file"
+    assert raised.value.hint == "save its contents to a file and specify that file"
 
 
 @pytest.mark.parametrize("name", ["missing", "file/below", "nul\0byte"])
 def test_a_missing_path_is_wrong_use(name: str, tmp_path: Path) -> None:
     """A path that leads nowhere is an error with a hint, whatever is wrong with it."""
     file_of(tmp_path / "file", b"")
-    with pytest.raises(UsageError, match="there is no file or directory") as raised:
+    with pytest.raises(UsageError, match="no such file or directory:") as raised:
         opened(tmp_path / name)
     assert raised.value.hint
     assert "\0" not in str(raised.value)
@@ -230,7 +230,7 @@ def test_a_file_replaced_after_it_was_looked_at_is_not_read(becomes: str, tmp_pa
         return real(path, flags)
 
     monkeypatch.setattr(os, "open", swap)
-    expected = "a symbolic link, which is not followed" if becomes == "link" else "something else took its place while it was being opened"
+    expected = "a symbolic link, which is not followed" if becomes == "link" else "the file was replaced while it was being opened"
     assert opened(bundle) == [Unopened("bundle/file", expected)]
 
 
@@ -280,7 +280,7 @@ def test_depth_is_limited(tmp_path: Path) -> None:
     file_of(tmp_path.joinpath(*["d"] * 63) / "above", b"")
     (above, deep) = opened(tmp_path / "d")
     assert above == Member("/".join(["d"] * 63) + "/above", b"")
-    assert deep == Unopened("/".join(["d"] * 65), "a directory more than 64 directories deep, which was not looked into")
+    assert deep == Unopened("/".join(["d"] * 65), "a directory more than 64 levels deep, which was not searched")
 
 
 # Limits of a whole bundle
@@ -343,7 +343,7 @@ def test_the_bytes_of_a_bundle_are_limited(kind: str, tmp_path: Path, monkeypatc
     found = opened(path)
     assert sum(len(one.data) for one in found if isinstance(one, Member)) <= 5000
     assert len([one for one in found if isinstance(one, Member)]) in (2, 3)
-    assert "the limit of 4.9 KiB in all was reached" in found[-1].reason
+    assert "the limit of 4.9 KiB in total was reached" in found[-1].reason
 
 
 # Archives
@@ -393,7 +393,7 @@ def test_long_and_foreign_names_in_a_tar_are_read(form: int, mode: str, tmp_path
 def test_a_compressed_file_that_is_no_tar_is_left(pack: Callable[[bytes], bytes], tmp_path: Path) -> None:
     """A single compressed file is named with what to do about it."""
     path = file_of(tmp_path / "pe-input.bz2", pack(b"<cib/>"))
-    assert opened(path) == [Unopened("pe-input.bz2", "compressed, not an archive: decompress it first")]
+    assert opened(path) == [Unopened("pe-input.bz2", "a compressed file, not an archive: decompress it first")]
 
 
 @pytest.mark.parametrize(
@@ -403,7 +403,7 @@ def test_a_compressed_file_that_is_no_tar_is_left(pack: Callable[[bytes], bytes]
 def test_a_packing_that_is_not_opened_is_named(head: bytes, kind: str, tmp_path: Path) -> None:
     """A packing this program cannot open is said by name, not given to readers as if it were evidence."""
     path = file_of(tmp_path / "x", head + bytes(600))
-    assert opened(path) == [Unopened("x", f"packed as {kind}, which is not opened: unpack it and name the directory")]
+    assert opened(path) == [Unopened("x", f"{kind} archives are not supported: extract it and specify the directory")]
 
 
 def test_an_archive_in_a_directory_is_opened_and_one_in_an_archive_is_not(tmp_path: Path) -> None:
@@ -415,7 +415,7 @@ def test_an_archive_in_a_directory_is_opened_and_one_in_an_archive_is_not(tmp_pa
     zip_of(tmp_path / "b.zip", {"n.tar": tar, "ok": b"3"})
     root = tmp_path.name
     assert opened(tmp_path) == [
-        Unopened(f"{root}/a.tar/n.gz", "a file compressed by gzip inside an archive, which is not opened"),
+        Unopened(f"{root}/a.tar/n.gz", "a file compressed with gzip inside an archive, which is not opened"),
         Unopened(f"{root}/a.tar/n.zip", "a zip archive inside an archive, which is not opened"),
         Member(f"{root}/a.tar/ok", b"2"),
         Unopened(f"{root}/b.zip/n.tar", "a tar archive inside an archive, which is not opened"),
@@ -435,7 +435,7 @@ def test_a_name_that_points_out_of_its_archive_is_left(kind: str, tmp_path: Path
     else:
         file_of(path, tar_bytes(*(entry(name, b"1") for name in [*ESCAPES, "ok"]), mode="w:gz" if kind == "tar.gz" else "w"))
     assert names(path) == ["x/ok"]
-    assert reasons(path) == dict.fromkeys([f"x/{name}" for name in ESCAPES], "its name points outside the archive")
+    assert reasons(path) == dict.fromkeys([f"x/{name}" for name in ESCAPES], "its path points outside the archive")
 
 
 def test_a_backslash_separates_in_a_zip_and_is_a_letter_in_a_tar(tmp_path: Path) -> None:
@@ -460,7 +460,7 @@ def test_of_two_members_with_one_name_the_first_is_read(kind: str, tmp_path: Pat
     found = opened(path)
     assert [one.name for one in found] == ["x/a"] * 3
     assert [one for one in found if isinstance(one, Unopened)] == [
-        Unopened("x/a", "its name is in the archive twice, and only the first was read")
+        Unopened("x/a", "its name appears twice in the archive, and only the first entry was read")
     ] * 2
 
 
@@ -480,7 +480,7 @@ def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kin
 
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
 def test_links_devices_and_pipes_in_a_tar_are_left(mode: str, tmp_path: Path) -> None:
-    """Whatever is not a plain file in a tar is named and left, and what comes after it is read."""
+    """Whatever is not a regular file in a tar is named and left, and what comes after it is read."""
     special = {
         "char": (tarfile.CHRTYPE, "a device, which is not read"),
         "block": (tarfile.BLKTYPE, "a device, which is not read"),
@@ -526,7 +526,7 @@ def test_a_zip_bomb_is_stopped_while_it_unpacks(tmp_path: Path, peak_mib: Callab
     tracemalloc.reset_peak()
     found = opened(path)
     assert found == [
-        Unopened("x.zip/bomb", "it unpacks to more than 200 times its size, as only a zip bomb does"),
+        Unopened("x.zip/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
         Member("x.zip/ok", b"1"),
     ]
     assert peak_mib() < 20
@@ -565,7 +565,7 @@ def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     tracemalloc.reset_peak()
     assert opened(path) == [
         Member("x/a", b"1"),
-        Unopened("x/bomb", "it unpacks to more than 200 times its size, as only a zip bomb does"),
+        Unopened("x/bomb", "it expands to more than 200 times its size, which suggests a zip bomb"),
         Unopened("x/huge", "it is 65 MiB; files over 64 MiB are not read"),
         Member("x/z", b"2"),
     ]
@@ -592,7 +592,7 @@ def test_a_compressed_tar_without_end_uses_up_the_limit_and_stops(
     tracemalloc.reset_peak()
     assert opened(path) == [
         Unopened("x/huge", "it is 1.0 TiB; files over 64 MiB are not read"),
-        Unopened("x", "it was not read to its end: the limit of 20 MiB in all was reached"),
+        Unopened("x", "it was not read completely: the limit of 20 MiB in total was reached"),
     ]
     assert peak_mib() < 10
 
@@ -601,7 +601,7 @@ def test_a_compressed_stream_without_end_is_not_unpacked_to_see_what_it_is(tmp_p
     """Whether a compressed file is a tar shows in its first 512 bytes; no more is unpacked."""
     path = file_of(tmp_path / "x.gz", gzip.compress(bytes(200 * MIB)))
     tracemalloc.reset_peak()
-    assert list(reasons(path).values()) == ["compressed, not an archive: decompress it first"]
+    assert list(reasons(path).values()) == ["a compressed file, not an archive: decompress it first"]
     assert peak_mib() < 5
 
 
@@ -644,7 +644,7 @@ def test_damage_in_the_middle_of_a_tar_is_not_its_end(tmp_path: Path) -> None:
     data = bytearray(tar_bytes(entry("a", b"1"), entry("b", b"2"), entry("c", b"3")))
     data[1024 + 10] ^= 0xFF
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Member("x/a", b"1"), Unopened("x", "the archive is cut short or damaged, and was read only up to there")]
+    assert found == [Member("x/a", b"1"), Unopened("x", "the archive is truncated or damaged, and was read only up to that point")]
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz", "w:bz2", "w:xz"])
@@ -663,7 +663,7 @@ def test_a_tar_without_its_end_mark_says_so(tmp_path: Path) -> None:
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), entry("b", b"2"))[:1024])
     assert opened(path) == [
         Member("x/a", b"1"),
-        Unopened("x", "the archive ends without the end mark of a tar: it may be cut short"),
+        Unopened("x", "the tar archive has no end marker: it may be truncated"),
     ]
 
 
@@ -671,14 +671,14 @@ def test_a_tar_without_its_end_mark_says_so(tmp_path: Path) -> None:
 def test_what_follows_the_end_of_a_tar_is_said(mode: str, tmp_path: Path) -> None:
     """Two tars in one file: the second is not read, and not passed over in silence."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), mode=mode) + tar_bytes(entry("b", b"2"), mode=mode))
-    assert opened(path) == [Member("x/a", b"1"), Unopened("x", "something follows the end of the archive, and was not read")]
+    assert opened(path) == [Member("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
 
 
 def test_an_xz_that_wants_gigabytes_of_memory_is_left(tmp_path: Path) -> None:
     """The dictionary that an xz header asks for is bounded; the header could ask for 4 GiB."""
     filters = [{"id": lzma.FILTER_LZMA2, "preset": 1, "dict_size": 256 * MIB}]
     path = file_of(tmp_path / "x", lzma.compress(tar_bytes(entry("a", b"1")), filters=filters))
-    assert list(reasons(path).values()) == ["compressed by xz, and cut short or damaged"]
+    assert list(reasons(path).values()) == ["the xz file is truncated or damaged"]
 
 
 def test_a_compressed_tar_in_several_streams_is_one_archive(tmp_path: Path) -> None:
@@ -695,7 +695,7 @@ def test_an_encrypted_member_is_left_and_the_others_read(tmp_path: Path) -> None
     data[data.index(b"PK\x01\x02") + 8] |= 1
     data[6] |= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Unopened("x/a", "encrypted: unpack the archive with its password and name the directory"), Member("x/b", b"2")]
+    assert found == [Unopened("x/a", "encrypted: extract the archive with its password and specify the directory"), Member("x/b", b"2")]
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, 9, 97])
@@ -704,7 +704,7 @@ def test_a_zip_method_that_cannot_be_bounded_or_is_unknown_is_left(method: int, 
     real = method if method in (zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA) else zipfile.ZIP_STORED
     data = bytearray(zip_of(tmp_path / "x", {"a": b"1"}, real).read_bytes())
     struct.pack_into("<H", data, data.index(b"PK\x01\x02") + 10, method)
-    reason = f"compressed by zip method {method}; only stored and deflated files are read"
+    reason = f"compressed with zip method {method}; only stored and deflated files are read"
     assert opened(file_of(tmp_path / "x", bytes(data))) == [Unopened("x/a", reason)]
 
 
@@ -713,14 +713,14 @@ def test_a_zip_member_with_a_wrong_checksum_is_damaged_and_the_next_is_read(tmp_
     data = bytearray(zip_of(tmp_path / "x", {"a": b"supported", "b": b"2"}, zipfile.ZIP_STORED).read_bytes())
     data[data.index(b"supported")] ^= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
-    assert found == [Unopened("x/a", "damaged: what the archive holds is not what it says it holds"), Member("x/b", b"2")]
+    assert found == [Unopened("x/a", "damaged: the contents do not match the archive's header"), Member("x/b", b"2")]
 
 
 def test_a_zip_cut_anywhere_says_so(tmp_path: Path) -> None:
     """A zip keeps its table of contents at its end: cut short, nothing of it is read, and that is said."""
     data = zip_of(tmp_path / "x", FILES).read_bytes()
     for length in range(4, len(data), 13):
-        assert opened(file_of(tmp_path / "x", data[:length])) == [Unopened("x", "a zip archive that is cut short or damaged")]
+        assert opened(file_of(tmp_path / "x", data[:length])) == [Unopened("x", "a zip archive that is truncated or damaged")]
 
 
 def test_a_huge_table_of_contents_is_not_read(tmp_path: Path, peak_mib: Callable[[], float]) -> None:

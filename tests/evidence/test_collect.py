@@ -90,7 +90,7 @@ def test_a_changed_file_is_not_read_and_said(tmp_path):
     assert "cluster.fencing_enabled" not in reading.deployment.facts
     assert reading.deployment.fact("cluster.token_timeout_ms").value == 5000
     assert [one.file for one in reading.unread] == ["a/commands/cib.xml"]
-    assert "changed after it was collected" in reading.unread[0].reason
+    assert "modified after collection" in reading.unread[0].reason
     assert "a/commands/cib.xml" not in [file for file, _ in reading.read]
 
 
@@ -115,9 +115,9 @@ def test_removed_and_added_files_are_said_and_a_users_own_file_beside_is_read(tm
     (folder / "mine.yaml").write_text("hardware: {vendor: Contoso}\n")
     reading = read_evidence([folder])
 
-    assert {one.file: one.reason.split(":")[-1].split(",")[0] for one in reading.unread} == {
-        "a/commands/cib.xml": "`a/MANIFEST.json` names it",
-        "a/commands/more.conf": " it was added after the bundle was made",
+    assert {one.file: one.reason.split(":")[0].split(",")[0] for one in reading.unread} == {
+        "a/commands/cib.xml": "listed in `a/MANIFEST.json`",
+        "a/commands/more.conf": "added after collection",
     }
     assert reading.deployment.fact("cluster.token_timeout_ms").value == 5000
     assert reading.deployment.fact("hardware.vendor").value == "Contoso"
@@ -131,7 +131,7 @@ def test_a_damaged_manifest_is_said_and_stops_nothing(tmp_path):
     reading = read_evidence([folder])
 
     assert reading.deployment.fact("cluster.fencing_enabled").value is True
-    assert [(one.file, "not whole" in one.reason) for one in reading.unread] == [("a/MANIFEST.json", True)]
+    assert [(one.file, "truncated or damaged" in one.reason) for one in reading.unread] == [("a/MANIFEST.json", True)]
 
 
 def test_facts_show_what_was_not_collected(tmp_path, capsys):
@@ -142,7 +142,7 @@ def test_facts_show_what_was_not_collected(tmp_path, capsys):
     assert main(["facts", place]) == 0
     told = " ".join(capsys.readouterr().out.split())
     assert "a.tar.gz/n1/commands/pcs_status.txt: not collected: `sh -c" in told and "exit code 3: broken" in told
-    assert "a.tar.gz/n1/MANIFEST.json: not on the machine, so not collected: `no-such-command`" in told
+    assert "a.tar.gz/n1/MANIFEST.json: not found on the machine: `no-such-command`" in told
     assert main(["facts", place, "--format", "json"]) == 0
     assert len(json.loads(capsys.readouterr().out)["unread"]) == 2
 
@@ -177,21 +177,21 @@ def test_the_command_collects_on_this_machine(tmp_path, capsys, monkeypatch):
     assert "commands/uname.txt" in [one["name"] for one in kept]
     assert all(one["reason"] for one in told["items"] if one["outcome"] != "collected")
     assert told["bundle"].startswith("supportable-") and Path(told["bundle"]).is_file()
-    assert "b.zip" in text and "What to do" in text
+    assert "b.zip" in text and "Next steps" in text
     assert not [one for one in read_evidence([told["bundle"]]).unread if "hash" in one.reason or "names it" in one.reason]
 
 
 @pytest.mark.parametrize(
     ("arguments", "hint"),
     [
-        (["-o", "a.rar"], "end it with .tar.gz"),
+        (["-o", "a.rar"], "end the name with .tar.gz"),
         (["--time-limit", "soon"], "write seconds"),
         (["--format", "html"], "one of text, json"),
         (["--windows", "-o", "a.zip"], "it prints a PowerShell script"),
         (["--script", "db2"], "patroni, galera"),
         (["--script", "patroni", "--windows"], "no script for `patroni` on Windows"),
         (["--script", "patroni", "-o", "a.zip"], "only prints commands"),
-        (["-o", "no/such/folder.zip"], "make the folder first"),
+        (["-o", "no/such/folder.zip"], "create the folder first"),
     ],
 )
 def test_wrong_use_is_refused_before_anything_runs(arguments, hint, tmp_path, capsys, monkeypatch):

@@ -65,7 +65,7 @@ def test_of_a_log_that_is_too_large_the_beginning_is_read(kind, tmp_path, monkey
 
     assert found.deployment.values["workload.product"] == "sql-server"
     assert found.deployment.values.get("cluster.service") != "pacemaker"
-    assert [entry.reason.startswith("only its beginning") for entry in found.unread] == [True, False]
+    assert [entry.reason.startswith("only the beginning") for entry in found.unread] == [True, False]
 
 
 @pytest.mark.parametrize(("output", "field"), [(PCS_STATUS, "cluster.service"), (SQL_SERVER, "workload.release")])

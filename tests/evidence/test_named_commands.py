@@ -111,8 +111,8 @@ def test_a_named_command_that_is_not_read_is_told_with_its_fact():
     """What no reader takes, a person writes down: the answer names the field."""
     assert set(READ) <= named()
     for command in named() - set(READ):
-        assert "write it into a deployment file" in told_by([command]), command
+        assert "add the value to a deployment file" in told_by([command]), command
 
     seen = look_into(Evidence("terminal.txt", (LINUX + "lsmod\nsoftdog 20480 1\n").encode()))
 
-    assert seen.reason == "1 line not read, after `lsmod`; `lsmod` tells `nodes.watchdog`: write it into a deployment file"
+    assert seen.reason == "1 line not read, after `lsmod`; `lsmod` shows `nodes.watchdog`: add the value to a deployment file"

@@ -34,11 +34,11 @@ def test_two_sources_that_disagree_are_both_shown(bundle, capsys):
     """The fact is unknown, each source stands with its value, its line and its reader, and the account says how to get it."""
     text = " ".join(told(capsys, "nodes.hypervisor", bundle).split())
 
-    assert "nodes.hypervisor of n1: it is unknown because sources disagree" in text
+    assert "nodes.hypervisor of n1: unknown, because these sources disagree" in text
     assert "`kvm` in b/commands/hostnamectl.txt:2 (Virtualization), read as hostnamectl" in text
     assert "`vmware` in b/commands/virt-what.txt:1 (virt-what), read as machine-value" in text
-    assert "How to get it: " in text
-    assert "b/notes.bin: no reader knows this format" in text
+    assert "How to find it: " in text
+    assert "b/notes.bin: the file format was not recognised" in text
 
 
 def test_a_hypervisor_under_a_physical_machine_is_shown_with_both_places(tmp_path, capsys):
@@ -49,7 +49,7 @@ def test_a_hypervisor_under_a_physical_machine_is_shown_with_both_places(tmp_pat
     text = " ".join(told(capsys, "nodes.hypervisor", file).split())
 
     assert "`virtual: false` in a.yaml:3 (nodes.virtual); `hypervisor: vmware` in a.yaml:4 (nodes.hypervisor)" in text
-    assert "nodes.hypervisor of n2 = none concluded from a.yaml:6" in text
+    assert "nodes.hypervisor of n2 = none derived from a.yaml:6" in text
 
 
 def test_the_list_of_facts_shows_both_sources_of_a_machine_too(bundle, capsys):
@@ -65,25 +65,25 @@ def test_a_translated_name_stands_with_what_was_written_and_by_whom(bundle, caps
     text = " ".join(told(capsys, "nodes.os.release", bundle).split())
 
     assert "nodes.os.release of n1 = rhel-9" in text
-    assert "written `rhel 9`, by names/linux-releases.yaml: " in text
-    assert "belongs to the only one named nearest to it: n1" in text
-    assert "How to get it" not in text.partition("The list of nodes")[0]
+    assert "written as `rhel 9`, mapped by names/linux-releases.yaml: " in text
+    assert "is assigned to the only node named in the nearest files: n1" in text
+    assert "How to find it" not in text.partition("The list of nodes")[0]
 
 
 def test_what_nobody_looked_at_says_so_with_and_without_evidence(bundle, capsys):
     """Without a path the account says what the field is and how to get it."""
     for paths in ((), (bundle,)):
         text = " ".join(told(capsys, "cluster.quorum", *paths).split())
-        assert "it is unknown: nothing in the evidence" in text
-        assert "How to get it: `Get-ClusterQuorum`" in text
+        assert "unknown, because the evidence does not mention" in text
+        assert "How to find it: `Get-ClusterQuorum`" in text
 
 
 def test_a_listing_says_whether_it_is_complete_and_who_lists(bundle, capsys):
     """A machine that is only named leaves the list incomplete, with the reason."""
     text = " ".join(told(capsys, "nodes", bundle).split())
 
-    assert "n1 is named" in text
-    assert "The list of nodes is not complete: no evidence lists all of them." in text
+    assert "n1 is mentioned" in text
+    assert "The list of nodes is incomplete: no evidence gives the complete list." in text
 
 
 def test_json_has_the_same(bundle, capsys):

@@ -126,14 +126,14 @@ def test_mistakes_say_what_to_write():
     """Each mistake in the listing is one problem with a hint."""
     kinds = ", ".join(kind.id for kind in component_kinds())
     mistakes = {
-        "[Acme Shield]": ("no known product", kinds),
-        "[{kind: toaster}]": ("no kind", kinds),
-        "[{maker: Acme}]": ("neither a product nor a kind", kinds),
-        "[DataKeper]": ("no known product", "did you mean `DataKeeper`"),
-        "[DRBD, drbd]": ("stands twice", "first"),
+        "[Acme Shield]": ("not a known product", kinds),
+        "[{kind: toaster}]": ("not a kind", kinds),
+        "[{maker: Acme}]": ("needs a product or a kind", kinds),
+        "[DataKeper]": ("not a known product", "did you mean `DataKeeper`"),
+        "[DRBD, drbd]": ("appears twice", "first"),
         "[{prodct: DRBD}]": ("unknown field", "`product`"),
         "[[DRBD]]": ("a name or a group of fields", "write"),
-        "[{product: [a, b]}]": ("takes one value", "one item"),
+        "[{product: [a, b]}]": ("takes a single value", "one item"),
     }
     for written, (message, hint) in mistakes.items():
         with pytest.raises(DeploymentFileError) as raised:

@@ -35,7 +35,9 @@ def form_of(place: str) -> str:
     for ending, form in _ENDINGS.items():
         if place.lower().endswith(ending):
             return form
-    raise UsageError(f"what `{place}` is to be is not clear from its ending", None, "end it with .tar.gz or .zip, or with / for a folder")
+    raise UsageError(
+        f"cannot tell the bundle format from the name `{place}`", None, "end the name with .tar.gz or .zip, or with / for a folder"
+    )
 
 
 def check_place(place: str) -> None:
@@ -44,9 +46,9 @@ def check_place(place: str) -> None:
     if form_of(place) != "folder":
         check_places([path], replace=False)
     elif path.exists() and (not path.is_dir() or any(path.iterdir())):
-        raise UsageError(f"`{place}` is there already and not empty", None, "name another folder")
+        raise UsageError(f"`{place}` already exists and is not empty", None, "specify another folder")
     elif not path.absolute().parent.is_dir():
-        raise UsageError(f"`{path.parent}` is not a folder that is there", None, "make the folder first, or name another place")
+        raise UsageError(f"`{path.parent}` is not an existing folder", None, "create the folder first, or specify another path")
 
 
 def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
@@ -103,5 +105,5 @@ def _save_folder(path: Path, members: Members) -> None:
             shutil.rmtree(beside)
         if isinstance(error, OSError):
             why = reason_of(error)
-            raise SupportableError(f"`{path}` cannot be written: {why}", None, "nothing was written there") from None
+            raise SupportableError(f"`{path}` cannot be written: {why}", None, "nothing was written") from None
         raise

@@ -55,13 +55,15 @@ def open_bundle(path: Path) -> Iterator[Member | Unopened]:
         elif stat.S_ISREG(status.st_mode):
             members = _file(_opened(where, status, _FLAGS), name, quota)
         else:
-            raise UsageError(f"`{shown(where)}` is {_special(status.st_mode)}", hint="save what it delivers to a file and name that file")
+            raise UsageError(f"`{shown(where)}` is {_special(status.st_mode)}", hint="save its contents to a file and specify that file")
     except (FileNotFoundError, NotADirectoryError, ValueError) as error:
-        raise UsageError(f"there is no file or directory `{shown(where)}`", hint="check the path for a typing mistake") from error
+        raise UsageError(f"no such file or directory: `{shown(where)}`", hint="check the spelling of the path") from error
     except Refused as refused:
-        raise EvidenceError(f"`{shown(where)}` was not read: {refused}", hint="try again when nothing writes to it") from refused
+        raise EvidenceError(
+            f"`{shown(where)}` was not read: {refused}", hint="try again when no other program is writing to it"
+        ) from refused
     except OSError as error:
-        hint = "ask its owner for the right to read it" if isinstance(error, PermissionError) else None
+        hint = "ask its owner for read permission" if isinstance(error, PermissionError) else None
         raise EvidenceError(f"`{shown(where)}` {_cannot(error)}", hint=hint) from error
     yield from members
     if rest := quota.rest(name):
@@ -114,7 +116,7 @@ def _directory(where: str, listed: tuple[list[str], int], name: str, quota: Quot
             if not stat.S_ISDIR(status.st_mode):
                 members = _entry(inner_where, status, inner, quota)
             elif depth >= DEPTH_MAX:
-                members = iter([Unopened(inner, f"a directory more than {DEPTH_MAX} directories deep, which was not looked into")])
+                members = iter([Unopened(inner, f"a directory more than {DEPTH_MAX} levels deep, which was not searched")])
             else:
                 members = _directory(inner_where, _listed(inner_where), inner, quota, depth + 1)
         except OSError as error:
@@ -149,7 +151,7 @@ def _opened(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
     status = os.fstat(file.fileno())
     if not stat.S_ISREG(status.st_mode) or not os.path.samestat(status, seen):
         file.close()
-        raise Refused("something else took its place while it was being opened")
+        raise Refused("the file was replaced while it was being opened")
     return file
 
 
@@ -177,7 +179,7 @@ def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened
 
             yield from plain_members(file, name, quota) if kind == "tar" else packed_members(file, kind, name, quota)
         else:
-            yield Unopened(name, f"packed as {kind}, which is not opened: unpack it and name the directory")
+            yield Unopened(name, f"{kind} archives are not supported: extract it and specify the directory")
 
 
 def _plain(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unopened:

@@ -9,10 +9,10 @@ from supportable.evidence.manifest import CollectedItem, ItemToCollect, Manifest
 from supportable.pages.words import counted, filled, printable
 
 _TO_DO = {
-    "timed-out": "run it by hand: what makes it hang may be what ails the cluster",
-    "not-permitted": "collect as root",
-    "failed": "run it by hand to see what is wrong; where the cluster or database is stopped on this machine, this is to be expected",
-    "too-large": "take it by hand",
+    "timed-out": "run the command manually: a command that hangs can indicate a problem in the cluster",
+    "not-permitted": "run `supportable collect` as root",
+    "failed": "run the command manually to see the error; a failure is expected if the cluster or database is stopped on this machine",
+    "too-large": "copy it manually",
 }
 
 
@@ -23,23 +23,23 @@ def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: 
     known = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
     lines = [
         *filled(f"Collected on {printable(manifest.host)}{printable(known)} at {manifest.when}: {printable(place)}", width, 0, 2),
-        *filled(f"{counted(len(kept), 'item')}, {_size(size)}; {counted(redacted, 'secret')} taken out before they were kept", width, 2, 4),
+        *filled(f"{counted(len(kept), 'item')}, {_size(size)}; {counted(redacted, 'secret')} redacted", width, 2, 4),
     ]
     lines += _lacking(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
     if unasked := manifest.ended("not-asked"):
-        lines += ["", "No database was logged in to"]
+        lines += ["", "Database queries skipped"]
         lines += [line for one in unasked for line in filled(one.reason, width, 2, 4)]
     absent = manifest.ended("not-here")
     if absent:
         told = ", ".join(dict.fromkeys(one.how.replace("`", "") for one in absent))
-        lines += ["", "Not on this machine, so not collected", *filled(printable(told), width, 2, 4)]
-    lines += ["", "What to do"]
+        lines += ["", "Not found on this machine", *filled(printable(told), width, 2, 4)]
+    lines += ["", "Next steps"]
     if not cluster:
-        lines += filled("no cluster service that we know was found here: is this a node of the cluster?", width, 2, 4)
+        lines += filled("No known cluster service was found. Check that this machine is a cluster node.", width, 2, 4)
     if not is_root:
-        lines += filled("collect as root: some of this is shown to root only", width, 2, 4)
+        lines += filled("Run the command again as root: only root can read some of this information.", width, 2, 4)
     lines += filled(
-        "collect on every other node, bring the bundles together, then `supportable check BUNDLE...`; several are one deployment",
+        "Collect on every other node, then pass all the bundles to `supportable check BUNDLE...`. They are checked as one deployment.",
         width,
         2,
         4,
@@ -52,7 +52,7 @@ def _lacking(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
         found = [one for one in entries if one.outcome == outcome]
         if not found:
             continue
-        heading = {"timed-out": "Not collected in time", "not-permitted": "Not permitted", "too-large": "Too large"}
+        heading = {"timed-out": "Timed out", "not-permitted": "Permission denied", "too-large": "Too large"}
         yield from ("", heading.get(outcome, "Not collected"))
         for one in found:
             yield from filled(f"{one.name}: {printable(one.reason)}", width, 2, 4)
@@ -72,21 +72,21 @@ def render_json(manifest: Manifest, place: str) -> str:
 def render_table(asked: Sequence[ItemToCollect], width: int) -> str:
     """Return the table of what is collected as text."""
     about = (
-        "Each item: what runs or is read, in this order until one answers; what for; the longest time. Commands only ask, they change"
-        " nothing. Passwords, keys, tokens, logins and mail addresses are taken out of each answer before it is kept."
+        "Each item lists its commands or files, which are tried in order until one succeeds, with their purpose and time limit. All"
+        " commands are read-only. Passwords, keys, tokens, logins and email addresses are redacted before anything is saved."
     )
     lines = filled(about, width)
     for one in asked:
         lines += ["", one.name]
         for number, way in enumerate(one.ways):
-            lines += filled(f"{'else ' if number else ''}{way}", width, 4, 6)
-        limit = f" (at most {one.limit_s} s)" if one.name.startswith("commands/") else ""
-        lines += filled(f"for: {one.why}{limit}", width, 4, 6)
-        only = [*(["with `--login`"] if one.login else []), *([f"where {one.needs} was found"] if one.needs else [])]
+            lines += filled(f"{'otherwise: ' if number else ''}{way}", width, 4, 6)
+        limit = f" (time limit: {one.limit_s} s)" if one.name.startswith("commands/") else ""
+        lines += filled(f"purpose: {one.why}{limit}", width, 4, 6)
+        only = [*(["with `--login`"] if one.login else []), *([f"if {one.needs} was found"] if one.needs else [])]
         if only:
             lines += filled(f"only {' and '.join(only)}", width, 4, 6)
         if one.serves:
-            lines += filled(f"serves: {', '.join(one.serves)}", width, 4, 6)
+            lines += filled(f"fields: {', '.join(one.serves)}", width, 4, 6)
     return "\n".join(lines) + "\n"
 
 

@@ -24,14 +24,12 @@ def render(
         found = deployment.listing(listing)
         if not found.items and not found.sources:
             continue
-        state = "complete" if found.complete else f"not complete: {printable(found.reason)}"
+        state = "complete" if found.complete else f"incomplete: {printable(found.reason)}"
         lines += ["", *filled(f"{listing}: {len(found.items)}, {state}", width, 0, 2)]
         for item in found.items:
             lines.append(f"  {printable(item.name)}")
-            lines += _known(item.facts, [name for name in FIELDS if FIELDS[name].listing == listing], "    ") or [
-                "    nothing else is known of it"
-            ]
-    lines += ["", "Not known, and how to get it"]
+            lines += _known(item.facts, [name for name in FIELDS if FIELDS[name].listing == listing], "    ") or ["    no further facts"]
+    lines += ["", "Unknown facts and how to find them"]
     for name in (*top, *topics_in(deployment.facts)):
         if isinstance(deployment.fact(name), Unknown):
             lines += _gap(name, deployment.fact(name), width)
@@ -49,13 +47,13 @@ def render(
                     told = f"{printable(item.name)}: {printable(fact.reason)}"
                     lines += filled(told, width, 4, 6)
     for file, reader in read:
-        lines += ["", "Read"] if file == read[0][0] else []
-        lines.append(f"  {printable(file)} ({reader}{', no fact' if file in silent else ''})")
+        lines += ["", "Files read"] if file == read[0][0] else []
+        lines.append(f"  {printable(file)} ({reader}{', no facts' if file in silent else ''})")
     for one in unread:
-        lines += ["", "Not read"] if one is unread[0] else []
+        lines += ["", "Files not read"] if one is unread[0] else []
         lines += filled(f"{printable(one.file)}: {printable(one.reason)}", width, 2, 4)
     for observation in deployment.unattributed:
-        lines += ["", "Of a machine that is not named"] if observation is deployment.unattributed[0] else []
+        lines += ["", "Facts that could not be assigned to a node"] if observation is deployment.unattributed[0] else []
         lines += filled(f"{observation.field} in {printable(str(observation.source))}", width, 2, 4)
     return "\n".join(lines) + "\n"
 

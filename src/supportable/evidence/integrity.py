@@ -76,12 +76,12 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
     found: dict[str, str] = {}
     for name, digest in named.items():
         if name not in digests:
-            found[name] = f"`{file}` names it, but it was removed from the bundle or could not be opened"
+            found[name] = f"listed in `{file}`, but missing from the bundle or could not be opened"
         elif digests[name] != digest:
-            found[name] = f"it was changed after it was collected: its hash is not that in `{file}`, so it was not read"
+            found[name] = f"modified after collection: its hash does not match `{file}`, so it was not read"
     for name in digests:
         if name not in named and name.startswith(tuple(f"{inside}{one}" for one in FOLDERS)):
-            found[name] = f"`{file}` does not name it: it was added after the bundle was made, so it was not read"
+            found[name] = f"added after collection: it is not listed in `{file}`, so it was not read"
     return found
 
 

@@ -165,7 +165,7 @@ def _unknown(evidence: Evidence) -> str:
     # Imported here because most files are known, and the command must start fast.
     from supportable.evidence.readers.not_evidence import not_evidence
 
-    return not_evidence(evidence) or "no reader knows this format"
+    return not_evidence(evidence) or "the file format was not recognised"
 
 
 def _in_parts(evidence: Evidence, inside: Sequence[Part]) -> Seen:
@@ -183,7 +183,7 @@ def _in_parts(evidence: Evidence, inside: Sequence[Part]) -> Seen:
         if reason is not None:
             reasons.append(f"{part.shown}: {reason}")
     if not known:
-        return Seen((), [], "none of its parts is of a format that a reader knows")
+        return Seen((), [], "none of its sections has a recognised format")
     return Seen(tuple(known), found, "; ".join(reasons) or None)
 
 
@@ -204,7 +204,7 @@ def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> Seen:
         if reason is not None:
             reasons.append(reason)
     if not known and not commands:
-        return Seen((), [], "no reader knows the format of what stands in it")
+        return Seen((), [], "none of the output in it has a recognised format")
     if commands:
         from supportable.evidence.named_commands import told_by
 
@@ -255,7 +255,7 @@ def _observe(known: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[
     except (MemoryError, RecursionError):
         return found, "it is too large or too deeply nested to be read"
     except Exception as error:  # one file, whatever is in it, never stops the rest
-        return found, f"its reader failed ({type(error).__name__}); please report this as a defect"
+        return found, f"its reader failed ({type(error).__name__}); please report this as a bug"
     return found, None
 
 
@@ -266,4 +266,4 @@ def look_at_beginning(file: Unopened) -> tuple[list[Found], str]:
     reader = _reader_of(evidence) if evidence.data else None
     if reader is None or not reader.by_beginning:
         return [], file.reason
-    return _observe(reader, evidence)[0], f"only its beginning was read, which has the facts: {file.reason} whole"
+    return _observe(reader, evidence)[0], f"only the beginning, which contains the facts, was read: {file.reason} in full"

@@ -100,7 +100,7 @@ def parse_manifest(data: bytes) -> Manifest:
     items = tuple(_item(one) for one in (listed if isinstance(listed, list) else [listed]))
     names = [one.name for one in items if one.outcome == "collected"]
     if len(set(names)) < len(names):
-        raise ValueError("it names a file twice")
+        raise ValueError("it lists a file twice")
     return Manifest(tool=tool, system=system, host=host, node=node, when=when, items=items)
 
 
@@ -109,9 +109,9 @@ def _item(tree: Any) -> CollectedItem:
         raise ValueError("one of its items is not an object")
     name, outcome, digest = _text(tree, "name"), _text(tree, "outcome"), _text(tree, "sha256").lower()
     if outcome not in OUTCOMES:
-        raise ValueError(f"`{outcome[:40]}` is not an outcome")
+        raise ValueError(f"`{outcome[:40]}` is not a valid outcome")
     if outcome == "collected" and not re.fullmatch("[0-9a-f]{64}", digest):
-        raise ValueError(f"the hash of `{name[:100]}` is none")
+        raise ValueError(f"the hash of `{name[:100]}` is invalid")
     code = tree.get("exit_code")
     return CollectedItem(
         name=name.replace("\\", "/"),
@@ -131,7 +131,7 @@ def _text(tree: dict[str, Any], name: str) -> str:
     if value is None:
         return ""
     if not isinstance(value, str):
-        raise ValueError(f"its `{name}` is not a text")
+        raise ValueError(f"its `{name}` is not a string")
     return value
 
 
@@ -152,11 +152,11 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
         (f"{inside}{one.name}", f"not collected: {one.reason or one.outcome}") for one in manifest.items if one.outcome not in OUTCOMES[:2]
     ]
     found += [
-        (f"{inside}{one.name}", f"not whole, so nothing is concluded from what it lacks: {one.reason}")
+        (f"{inside}{one.name}", f"incomplete, so missing entries are treated as unknown: {one.reason}")
         for one in manifest.kept
         if one.reason
     ]
     absent = list(dict.fromkeys(one.how for one in manifest.ended("not-here")))
     if absent:
-        found.append((file, f"not on the machine, so not collected: {', '.join(absent)}"))
+        found.append((file, f"not found on the machine: {', '.join(absent)}"))
     return tuple(found)

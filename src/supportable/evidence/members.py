@@ -115,9 +115,9 @@ class Quota:
         """Count bytes that were read or unpacked; raise `Stopped` when they are more than the bundle may have."""
         self._bytes_left -= count
         if self._bytes_left < 0:
-            self._reached = self._reached or f"{size_text(self.bytes_max)} in all"
+            self._reached = self._reached or f"{size_text(self.bytes_max)} in total"
             self._counted_all = False
-            raise Stopped(f"it was not read to its end: the limit of {size_text(self.bytes_max)} in all was reached")
+            raise Stopped(f"it was not read completely: the limit of {size_text(self.bytes_max)} in total was reached")
 
     def leave(self, count: int) -> None:
         """Count entries that were never looked at, some of which may be directories."""
@@ -184,7 +184,7 @@ def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, 
         return tidy, f"its name is longer than {NAME_CHARS_MAX:,} characters"
     drive = len(slashed) > 1 and slashed[1] == ":" and slashed[0].isascii() and slashed[0].isalpha()
     if slashed.startswith("/") or drive or ".." in slashed.split("/"):
-        return f"{archive}/{shown(name)}", "its name points outside the archive"
+        return f"{archive}/{shown(name)}", "its path points outside the archive"
     if not parts:
         return f"{archive}/{shown(name)}", "it has no name"
     return tidy, None
@@ -214,7 +214,7 @@ def nested(data: bytes) -> str | None:
     """Why a file of an archive is not given to readers although it could be read, `None` when it is."""
     kind = kind_of(data[:512])
     if kind in ("gzip", "bzip2", "xz", "zstd"):
-        return f"a file compressed by {kind} inside an archive, which is not opened"
+        return f"a file compressed with {kind} inside an archive, which is not opened"
     return f"a {kind} archive inside an archive, which is not opened" if kind else None
 
 
@@ -224,7 +224,7 @@ def take(read: Callable[[int], bytes]) -> bytes:
     whole = BytesIO()
     while chunk := read(CHUNK_BYTES):
         if whole.tell() + len(chunk) > FILE_BYTES_MAX:
-            raise Refused(f"it unpacks to more than {size_text(FILE_BYTES_MAX)}, the most that is read of one file")
+            raise Refused(f"it expands to more than {size_text(FILE_BYTES_MAX)}, the limit for one file")
         whole.write(chunk)
     return whole.getvalue()
 

@@ -15,7 +15,7 @@ def told_by(commands: Iterable[str]) -> str:
     """Return what to do with these outputs, an empty text where no field names the command.
 
     >>> told_by(["lsmod | grep wdt"])
-    '; `lsmod` tells `nodes.watchdog`: write it into a deployment file'
+    '; `lsmod` shows `nodes.watchdog`: add the value to a deployment file'
     >>> told_by(["ls"])
     ''
     """
@@ -25,9 +25,9 @@ def told_by(commands: Iterable[str]) -> str:
         for name, field in FIELDS.items():
             named = next((one for one in re.findall("`([^`]+)`", field.collect) if _is(one.split(), words)), None)
             if named is not None:
-                told.append(f"`{named}` tells `{name}`")
+                told.append(f"`{named}` shows `{name}`")
                 break
-    return f"; {', '.join(told[:3])}: write it into a deployment file" if told else ""
+    return f"; {', '.join(told[:3])}: add the value to a deployment file" if told else ""
 
 
 def _is(named: list[str], typed: list[str]) -> bool:

@@ -14,10 +14,10 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.words import filled, printable
 
 _WHY = {
-    "nobody-looked": "it is unknown: nothing in the evidence says it",
-    "sources-disagree": "it is unknown because sources disagree; each says",
-    "machine-not-named": "it is unknown because what was found may be of another machine",
-    "other-facts": "it is unknown",
+    "nobody-looked": "unknown, because the evidence does not mention it",
+    "sources-disagree": "unknown, because these sources disagree",
+    "machine-not-named": "unknown, because the value that was found may belong to another machine",
+    "other-facts": "unknown",
 }
 
 
@@ -31,18 +31,18 @@ def render(told: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unrea
     if told.listing is not None:
         lines += ["", *_listing(told, readers, width)]
     if told.stray:
-        lines += ["", *filled("Of a machine that no file names near enough, so that it counts for none:", width, 0, 2)]
+        lines += ["", *filled("Ignored, because the file could not be assigned to a node:", width, 0, 2)]
     for one in told.stray:
         lines += _found(one, readers, width)
     whole = told.listing is None or told.listing.complete
     open_ones = not whole or any(one.why_unknown for one in told.origins)
     if open_ones:
-        lines += ["", *filled(f"How to get it: {collect(told.field)}", width, 0, 2)]
+        lines += ["", *filled(f"How to find it: {collect(told.field)}", width, 0, 2)]
     if unread and open_ones:
-        lines += ["", f"Files that were not read, and may say it: {len(unread)}"]
+        lines += ["", f"Files that were not read and may contain it: {len(unread)}"]
         for file in unread[:20]:
             lines += filled(f"{printable(file.file)}: {printable(file.reason)}", width, 2, 4)
-        lines += [f"  and {len(unread) - 20} more; `supportable facts` lists all"] if len(unread) > 20 else []
+        lines += [f"  and {len(unread) - 20} more; `supportable facts` lists them all"] if len(unread) > 20 else []
     return "\n".join(lines) + "\n"
 
 
@@ -57,18 +57,18 @@ def _origin(origin: Origin, readers: dict[str, str], width: int) -> Iterator[str
     of = "" if origin.item is None or origin.field in LISTINGS else f" of {printable(origin.item)}"
     reason = origin.why_unknown
     if origin.field in LISTINGS:
-        yield from filled(f"{printable(origin.item or '')} is named", width, 0, 2)
+        yield from filled(f"{printable(origin.item or '')} is mentioned", width, 0, 2)
     elif reason is None:
         yield from filled(f"{origin.field}{of} = {shown(origin.fact)}", width, 0, 2)
     else:
         more = f": {printable(origin.fact.reason)}" if reason == "other-facts" and isinstance(origin.fact, Unknown) else ""
         yield from filled(f"{origin.field}{of}: {_WHY[reason]}{more}", width, 0, 2)
     if origin.concluded and origin.field not in LISTINGS:
-        yield from filled(f"concluded from {', '.join(printable(str(one)) for one in origin.fact.sources)}", width, 4, 6)
+        yield from filled(f"derived from {', '.join(printable(str(one)) for one in origin.fact.sources)}", width, 4, 6)
     for one in origin.observations:
         yield from _found(one, readers, width)
     if any(one.item == THIS_MACHINE for one in origin.observations):
-        note = f"a file that does not name its machine belongs to the only one named nearest to it: {printable(origin.item or '')}"
+        note = f"a file without a host name is assigned to the only node named in the nearest files: {printable(origin.item or '')}"
         yield from filled(note, width, 4, 6)
 
 
@@ -77,8 +77,8 @@ def _found(one: Observation, readers: dict[str, str], width: int) -> Iterator[st
     by = f", read as {reader}" if reader else ", read in part"
     yield from filled(f"`{_value(one)}` in {printable(str(one.source))}{by}", width, 4, 6)
     if one.written is not None:
-        named = f", by {printable(one.named_by)}" if one.named_by else ", by its reader"
-        yield from filled(f"written `{printable(redacted(one.written))}`{named}", width, 6, 8)
+        named = f", mapped by {printable(one.named_by)}" if one.named_by else ", mapped by its reader"
+        yield from filled(f"written as `{printable(redacted(one.written))}`{named}", width, 6, 8)
 
 
 def _value(one: Observation) -> str:
@@ -92,9 +92,9 @@ def _listing(told: Origins, readers: dict[str, str], width: int) -> Iterator[str
     assert listing is not None
     name = told.field if told.field in LISTINGS else FIELDS[told.field].listing or ""
     if not listing.items and not listing.sources:
-        yield from filled(f"The list of {name} is unknown: no evidence names any.", width, 0, 2)
+        yield from filled(f"The list of {name} is unknown: the evidence mentions none.", width, 0, 2)
         return
-    state = "complete" if listing.complete else f"not complete: {printable(listing.reason)}"
+    state = "complete" if listing.complete else f"incomplete: {printable(listing.reason)}"
     yield from filled(f"The list of {name} is {state}.", width, 0, 2)
     for one in told.listed:
         reader = readers.get(one.source.file, "in part")

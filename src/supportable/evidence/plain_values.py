@@ -111,7 +111,7 @@ def _counted(nodes: Listing, count: Value | None) -> Listing:
     text = str(count)
     if isinstance(count, bool) or not text.isdecimal() or not max(1, len(nodes.items)) <= int(text) <= 2_000:
         hint = f"write a whole number, at least {max(1, len(nodes.items))}"
-        raise DeploymentFileError([Problem(f"`{text}` is not the number of nodes", Place("/nodes"), hint)])
+        raise DeploymentFileError([Problem(f"`{text}` is not a valid number of nodes", Place("/nodes"), hint)])
     more = (Item(f"node {number}", {}, {}) for number in range(len(nodes.items) + 1, int(text) + 1))
     return Listing((*nodes.items, *more), True, "", (Source(ASKED, None, f"{text} nodes"),))
 
@@ -129,7 +129,7 @@ def _said(values: Mapping[str, object]) -> list[Said]:
     problems: list[Problem] = []
     tree = _node(values, "", problems)
     if not isinstance(tree, Table):
-        problems.append(Problem("a deployment is a mapping", Place("/"), "give the fields by name, such as `cluster`"))
+        problems.append(Problem("a deployment must be a mapping", Place("/"), "specify the fields by name, such as `cluster`"))
     found = list(open_reader("deployment_file").observe(tree, problems)) if not problems else []
     if problems:
         raise DeploymentFileError(problems)
@@ -157,8 +157,8 @@ def _node(value: object, pointer: str, problems: list[Problem]) -> Node | None:
     if isinstance(value, Sequence) and not isinstance(value, bytes | bytearray):
         each = (_node(one, f"{pointer}/{number}", problems) for number, one in enumerate(value))
         return Items([one for one in each if one is not None], place)
-    hint = "write it as a text: `9.10` and `9.1` are the same number" if isinstance(value, float) else "a text, a whole number, yes or no"
-    problems.append(Problem(f"a value of the type `{type(value).__name__}` is not taken", place, hint))
+    hint = "write it as a string: `9.10` and `9.1` are the same number" if isinstance(value, float) else "use a string, integer or Boolean"
+    problems.append(Problem(f"values of type `{type(value).__name__}` are not allowed", place, hint))
     return None
 
 

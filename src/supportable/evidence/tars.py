@@ -44,7 +44,7 @@ _BLOCK = 512
 _EXTENSION_BYTES_MAX = 64 * 1024
 # `xz -9` needs 65 MiB; a header may ask for 4 GiB.
 _XZ_MEMORY_BYTES_MAX = 80 * MIB
-_CUT = "cut short or damaged"
+_CUT = "truncated or damaged"
 _FAULTS = (
     tarfile.TarError, zlib.error, lzma.LZMAError, struct.error, EOFError, OSError, RuntimeError, ValueError, ArithmeticError, LookupError,
 )  # fmt: skip
@@ -166,10 +166,10 @@ def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterat
         with _decompressed(file, kind) as unpacked:
             tar = is_tar(unpacked.read(_BLOCK))
     except _FAULTS:
-        yield Unopened(name, f"compressed by {kind}, and {_CUT}")
+        yield Unopened(name, f"the {kind} file is {_CUT}")
         return
     if not tar:
-        yield Unopened(name, "compressed, not an archive: decompress it first")
+        yield Unopened(name, "a compressed file, not an archive: decompress it first")
         return
     file.seek(0)
     with _decompressed(file, kind) as unpacked:
@@ -210,7 +210,7 @@ def _members(stream: _Plain | _Packed, name: str, quota: Quota) -> Iterator[Memb
 
 def _member(stream: _Plain | _Packed, entry: _Entry, name: str, seen: set[str]) -> Member | Unopened:
     inner, reason = inside(name, entry.name, backslash_separates=False)
-    reason = reason or ("its name is in the archive twice, and only the first was read" if inner in seen else None)
+    reason = reason or ("its name appears twice in the archive, and only the first entry was read" if inner in seen else None)
     seen.add(inner)
     if not reason and (entry.kind not in tarfile.REGULAR_TYPES or entry.kind == tarfile.GNUTYPE_SPARSE):
         reason = _NOT_READ.get(entry.kind, "neither a file nor a directory")
@@ -240,7 +240,7 @@ def _unpacked(stream: _Plain | _Packed, entry: _Entry) -> bytes:
             raise Stopped(f"the archive is {_CUT}")
         stream.spend(len(chunk))
         if not may_unpack(stream.consumed() - before, stream.position - entry.start):
-            raise Refused(f"it unpacks to more than {RATIO_MAX} times its size, as only a zip bomb does")
+            raise Refused(f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb")
         return chunk
 
     return take(read)
@@ -253,7 +253,7 @@ def _entries(stream: _Plain | _Packed) -> Iterator[_Entry]:
         try:
             info = tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")
         except tarfile.HeaderError as error:
-            raise Stopped(f"the archive is {_CUT}, and was read only up to there") from error
+            raise Stopped(f"the archive is {_CUT}, and was read only up to that point") from error
         if info.type in _EXTENSIONS:
             extended |= _extension(stream, info)
             continue
@@ -270,7 +270,7 @@ def _entries(stream: _Plain | _Packed) -> Iterator[_Entry]:
         extended = {}
     while rest := stream.read(CHUNK_BYTES):
         if rest.strip(b"\0"):
-            raise Stopped("something follows the end of the archive, and was not read")
+            raise Stopped("data after the end of the archive was not read")
 
 
 def _kind(info: tarfile.TarInfo, name: str, size: int, extended: dict[str, str]) -> bytes:
@@ -321,10 +321,10 @@ def _pax(body: bytes) -> dict[str, str]:
 def _exactly(stream: _Plain | _Packed, count: int) -> bytes:
     data = stream.read(count)
     if len(data) < count:
-        raise Stopped("the archive ends without the end mark of a tar: it may be cut short")
+        raise Stopped("the tar archive has no end marker: it may be truncated")
     return data
 
 
 def _check_size(size: int) -> None:
     if size < 0:
-        raise Stopped(f"the archive is {_CUT}, and was read only up to there")
+        raise Stopped(f"the archive is {_CUT}, and was read only up to that point")

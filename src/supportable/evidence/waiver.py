@@ -63,4 +63,4 @@ def ending(text: str) -> Ending:
             raise ValueError
         return Ending(last.isoformat(), over.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))
     except (ValueError, OverflowError):
-        raise ValueError(f"`{text}` is not a day or a moment with its time zone") from None
+        raise ValueError(f"`{text}` is not a date or time with a time zone") from None

@@ -65,7 +65,7 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
         yield Unopened(name, str(refused))
         return
     except _FAULTS:
-        yield Unopened(name, "a zip archive that is cut short or damaged")
+        yield Unopened(name, "a zip archive that is truncated or damaged")
         return
     seen: set[str] = set()
     with archive:
@@ -79,7 +79,7 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
 
 def _member(archive: ZipFile, info: ZipInfo, name: str, counted: _Counted, quota: Quota, seen: set[str]) -> Member | Unopened:
     inner, reason = inside(name, info.orig_filename, backslash_separates=True)
-    reason = reason or ("its name is in the archive twice, and only the first was read" if inner in seen else _refusal(info))
+    reason = reason or ("its name appears twice in the archive, and only the first entry was read" if inner in seen else _refusal(info))
     seen.add(inner)
     if reason:
         return Unopened(inner, reason)
@@ -92,7 +92,7 @@ def _member(archive: ZipFile, info: ZipInfo, name: str, counted: _Counted, quota
     except Refused as refused:
         return Unopened(inner, str(refused))
     except _FAULTS:
-        return Unopened(inner, "damaged: what the archive holds is not what it says it holds")
+        return Unopened(inner, "damaged: the contents do not match the archive's header")
     reason = nested(data)
     return Unopened(inner, reason) if reason else Member(inner, data)
 
@@ -104,9 +104,9 @@ def _refusal(info: ZipInfo) -> str | None:
     if kind not in (0, stat.S_IFREG) or info.orig_filename.endswith(("/", "\\")):
         return "neither a file nor an empty directory"
     if info.flag_bits & _ENCRYPTED:
-        return "encrypted: unpack the archive with its password and name the directory"
+        return "encrypted: extract the archive with its password and specify the directory"
     if info.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
-        return f"compressed by zip method {info.compress_type}; only stored and deflated files are read"
+        return f"compressed with zip method {info.compress_type}; only stored and deflated files are read"
     return None
 
 
@@ -121,7 +121,7 @@ def _unpacked(archive: ZipFile, info: ZipInfo, counted: _Counted, quota: Quota) 
             unpacked += len(chunk)
             quota.spend(len(chunk))
             if not may_unpack(counted.count, unpacked):
-                raise Refused(f"it unpacks to more than {RATIO_MAX} times its size, as only a zip bomb does")
+                raise Refused(f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb")
             return chunk
 
         data = take(read)

@@ -64,7 +64,7 @@ class Listing(NamedTuple):
 
     items: tuple[Item, ...] = ()
     complete: bool = False
-    reason: str = "no evidence lists all of them"
+    reason: str = "no evidence gives the complete list"
     sources: tuple[Source, ...] = ()
     ended: tuple[Item, ...] = ()
 
@@ -251,13 +251,13 @@ def _listing(listing: str, items: tuple[Item, ...], sources: list[Listed]) -> Li
         return Listing(
             items=items,
             complete=False,
-            reason=f"{DISAGREE} on which there are: " + " and ".join(str(one.source) for one in sources),
+            reason=f"{DISAGREE} on the list: " + " and ".join(str(one.source) for one in sources),
             sources=where,
         )
     stray = [item.name for item in items if item_key(listing, item.name) not in keys[0]]
     if stray:
         return Listing(
-            items=items, complete=False, reason=f"`{stray[0]}` was found but is not in the list of {sources[0].source}", sources=where
+            items=items, complete=False, reason=f"`{stray[0]}` was found but is not in the list in {sources[0].source}", sources=where
         )
     return Listing(items=items, complete=True, reason="", sources=where)
 

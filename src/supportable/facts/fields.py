@@ -112,7 +112,7 @@ class Field(NamedTuple):
                     raise ValueError
                 return date.fromisoformat(text).isoformat()
             except ValueError:
-                raise ValueError(f"`{text}` is not a date (year-month-day)") from None
+                raise ValueError(f"`{text}` is not a date (YYYY-MM-DD)") from None
         if self.kind == "version" and version_key(text) is None:
             raise ValueError(f"`{text}` is not a version")
         return text

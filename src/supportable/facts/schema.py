@@ -22,9 +22,9 @@ def deployment_schema() -> Schema:
     return {
         "$schema": DIALECT,
         "$id": "urn:supportable:deployment:1",
-        "title": "A deployment file of `supportable`",
-        "description": "Every part is optional: what is not written is unknown, and `none` says that it is known not to be there. "
-        "This schema lists identifiers, for editors and programs; names that people use are understood in their place.",
+        "title": "A `supportable` deployment file",
+        "description": "Every field is optional. An omitted field is unknown; `none` means that the item is known to be absent. "
+        "This schema lists identifiers, for editors and programs; common product names are also accepted.",
         **facts_schema(),
     }
 
@@ -53,7 +53,7 @@ def facts_schema() -> Schema:
 def _uses() -> Schema:
     """Return the schema of `uses`. It lists no topics: they are many, and a pack may bring its own."""
     valued = {"type": "object", "additionalProperties": SCALAR}
-    about = "what the deployment uses that has no field of its own; `supportable facts --topics` lists the topics"
+    about = "features in use that have no field of their own; `supportable facts --topics` lists the topics"
     return {"description": about, "anyOf": [WORD, valued, list_of({"anyOf": [WORD, valued]})]}
 
 
@@ -75,16 +75,16 @@ def _listing(name: str) -> Schema:
     item_name = {**WORD, "description": f"the name of this item of `{name}`"}
     item = closed_object({"name": item_name, **_tree(f"{name}.")})
     items = list_of({**item, "type": ["object", "string"]} if name == THIRD_PARTY else item)
-    partial = {"enum": [True, False, "true", "false"], "description": "whether the list leaves something out"}
+    partial = {"enum": [True, False, "true", "false"], "description": "whether the list is incomplete"}
     return {
-        "description": f"{LISTINGS[name].meaning}; a list is complete unless `partial: true` stands in it",
+        "description": f"{LISTINGS[name].meaning}; a list is complete unless it has `partial: true`",
         "anyOf": [items, {"const": "none"}, closed_object({"partial": partial, "items": items}, ("partial", "items"))],
     }
 
 
 def value_schema(field: Field) -> Schema:
     """Return what may be written for a field: as text, or as what YAML makes of it without quotes."""
-    about = {"description": f"{field.meaning}\nFound: {field.collect}"}
+    about = {"description": f"{field.meaning}\nHow to find it: {field.collect}"}
     none: Schema = {"const": "none"}
     match field.kind:
         case "name":

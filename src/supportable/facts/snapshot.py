@@ -32,7 +32,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
 def deployment_from(plain: Mapping[str, Any]) -> Deployment:
     """Return the deployment that `plain_of` made these values of; raise `ValueError` for another form."""
     if plain.get("form") != FORM:
-        raise ValueError(f"`{plain.get('form')}` is not a form of a deployment that this version knows")
+        raise ValueError(f"`{plain.get('form')}` is not a deployment format that this version can read")
     listings = {name: _listing_from(one) for name, one in plain["listings"].items()}
     loose = tuple(
         Observation(field=one["field"], value=_value_from(one["value"]), source=Source(*one["source"]), item=one["item"])

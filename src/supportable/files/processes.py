@@ -81,7 +81,7 @@ def run_process(
                 stream.close()
     code = process.returncode
     if not why and code < 0:
-        why = f"was ended by signal {-code}"
+        why = f"was terminated by signal {-code}"
     return Ran(exit_code=None if why else code, why=why, seconds=round(time.monotonic() - started, 3), timed_out=timed_out)
 
 

@@ -28,7 +28,7 @@ def save_text(path: Path, text: str, like: os.stat_result | None = None) -> None
     except OSError as error:
         with suppress(OSError):
             temporary.unlink()
-        raise SupportableError(f"`{path}` cannot be written: {reason_of(error)}", None, "nothing was written there") from None
+        raise SupportableError(f"`{path}` cannot be written: {reason_of(error)}", None, "nothing was written") from None
 
 
 def save_public(path: Path, data: bytes) -> None:
@@ -45,13 +45,15 @@ def check_places(paths: Sequence[Path], replace: bool) -> None:
     """Refuse places where a file cannot or must not be written, before anything is made."""
     for path in paths:
         if path.is_dir():
-            raise UsageError(f"`{path}` is a folder", None, "name a file to write")
+            raise UsageError(f"`{path}` is a folder", None, "specify a file name")
         if not path.parent.is_dir():
-            raise UsageError(f"`{path.parent}` is not a folder that is there", None, "make the folder first, or name another place")
+            raise UsageError(f"`{path.parent}` is not an existing folder", None, "create the folder first, or specify another path")
         if path.exists() and not replace:
-            raise UsageError(f"`{path}` is there already", None, "name another file, or replace it with `--force`")
+            raise UsageError(f"`{path}` already exists", None, "specify another file, or use `--force` to replace it")
     if len({path.resolve() for path in paths}) < len(paths):
-        raise UsageError(f"`{paths[0]}` is named twice", None, "the names and the packet go into two files: one stays here, one is sent")
+        raise UsageError(
+            f"`{paths[0]}` is specified twice", None, "use two files: the packet is sent, and the list of names stays with you"
+        )
 
 
 def save_files(files: Sequence[tuple[Path, bytes]], replace: bool = False) -> None:
@@ -76,8 +78,8 @@ def save_files(files: Sequence[tuple[Path, bytes]], replace: bool = False) -> No
             for done in moved:
                 with suppress(OSError):
                     done.unlink()
-        why = "no space is left" if error.errno == errno.ENOSPC else reason_of(error)
-        raise SupportableError(f"`{path}` cannot be written: {why}", None, "nothing was written there") from None
+        why = "no space left on device" if error.errno == errno.ENOSPC else reason_of(error)
+        raise SupportableError(f"`{path}` cannot be written: {why}", None, "nothing was written") from None
 
 
 def _write(path: Path, data: bytes, mode: int = 0o600) -> None:

@@ -34,7 +34,7 @@ def known_keys(table: Table, keys: Iterable[str], problems: Problems) -> None:
     """Say which keys of the table are none of these."""
     for key, _ in table.pairs:
         if key.text not in keys:
-            problems.say(f"unknown key `{key.text}`", key.place, near(key.text, keys, f"keys here: {', '.join(keys)}"))
+            problems.say(f"unknown key `{key.text}`", key.place, near(key.text, keys, f"valid keys: {', '.join(keys)}"))
 
 
 def needed(table: Table, key: str, problems: Problems, hint: str | None = None) -> Scalar | None:

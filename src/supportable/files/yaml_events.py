@@ -35,10 +35,10 @@ def read_events(data: bytes, file: str) -> tuple[Node | None, list[Problem]]:
         mark = error.problem_mark or error.context_mark
         place = Place(file, mark.line + 1, mark.column + 1) if mark else Place(file)
         what = " ".join(part for part in (error.context, error.problem) if part)
-        problems.append(Problem(f"not readable as YAML or JSON: {what}", place, "check indentation, quotes and brackets near this place"))
+        problems.append(Problem(f"invalid YAML or JSON: {what}", place, "check the indentation, quotes and brackets near this line"))
     except (yaml.YAMLError, UnicodeError, ValueError) as error:
         what = str(error).splitlines()[0] if str(error) else "unknown cause"
-        problems.append(Problem(f"not readable as YAML or JSON: {what}", Place(file), "save the file as UTF-8 text"))
+        problems.append(Problem(f"invalid YAML or JSON: {what}", Place(file), "save the file as UTF-8 text"))
     return None, problems
 
 
@@ -85,10 +85,10 @@ class _Builder:
             elif isinstance(event, yaml.DocumentStartEvent):
                 documents += 1
                 if documents > 1:
-                    self.say("a second document starts here", event, "keep one document in one file")
+                    self.say("a second document starts here", event, "put each document in a separate file")
                     break
             elif isinstance(event, yaml.AliasEvent) and not self.skipped:
-                self.say(f"alias `*{event.anchor}` is not accepted", event, "write the value out")
+                self.say(f"alias `*{event.anchor}` is not allowed", event, "write the value itself")
                 self.attach(Scalar("", self.place(event)))
         return self.root
 
@@ -98,7 +98,7 @@ class _Builder:
             self.skipped += not isinstance(event, yaml.ScalarEvent)
             return
         if event.anchor is not None or (event.tag is not None and event.tag != "!"):
-            self.say("anchors and tags are not accepted", event, "write the plain value")
+            self.say("anchors and tags are not allowed", event, "write the plain value")
         place = self.place(event)
         if isinstance(event, yaml.ScalarEvent):
             self.attach(Scalar(event.value, place, event.style in ("'", '"')))
@@ -136,8 +136,8 @@ class _Builder:
             self.keys[-1] = Scalar("", node.place)
         else:
             if node.text in parent.keys:
-                hint = f"it stands first at line {parent.keys[node.text].line}; keep one of them"
-                self.problems.append(Problem(f"key `{node.text}` is written twice", node.place, hint))
+                hint = f"it first appears on line {parent.keys[node.text].line}; remove one of them"
+                self.problems.append(Problem(f"duplicate key `{node.text}`", node.place, hint))
             parent.keys.setdefault(node.text, node.place)
             self.keys[-1] = node
 

@@ -15,7 +15,7 @@ DEPTH_MAX = 40
 
 
 class Scalar(NamedTuple):
-    """A text as written; `quoted` tells `"none"` from `none`."""
+    """A text as written; `quoted` shows `"none"` from `none`."""
 
     text: str
     place: Place

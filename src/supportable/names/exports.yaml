@@ -141,7 +141,7 @@ retired: [
   fuori servizio, desativado, buiten gebruik, afgevoerd, decommissioning, terminated,
 ]
 
-# Operating systems of desktops, which no pack covers. `name` is a word of `other_systems` in the base pack.
+# Operating systems of desktops, which no pack covers. `name` must be a non-empty string of `other_systems` in the base pack.
 desktops:
   - {name: Windows desktop, pattern: '(?i)\bwin(dows)?[ _-]?(xp|vista|7|8(\.1)?|1[01](?!\.0)|nt workstation)(?![\d])'}
   - {name: macOS desktop, pattern: '(?i)\bmac ?os'}

@@ -134,7 +134,7 @@ def test_what_does_not_answer_says_why():
 
     assert [one.outcome for one in entries] == ["not-here", "failed", "not-permitted", "failed", "too-large", "failed", "failed"]
     assert entries[0].how == "`no-such-command` or /no/such/file"
-    assert "ended with exit code 7: login failed, password=[secret]" in entries[1].reason
+    assert "failed with exit code 7: login failed, password=[secret]" in entries[1].reason
     assert all(one.reason for one in entries)
 
 
@@ -170,7 +170,7 @@ def test_a_file_stands_in_for_a_command_that_failed_and_both_are_told(tmp_path):
     found = asked([item(Run("cib.xml", ("sh", "-c", "exit 102")), Copy("/cib.xml"))], root=tmp_path)
 
     assert [(one.entry.name, one.entry.outcome) for one in found] == [("files/cib.xml", "collected"), ("commands/cib.xml", "failed")]
-    assert found[1].entry.reason.endswith("ended with exit code 102; `/cib.xml` was taken instead")
+    assert found[1].entry.reason.endswith("failed with exit code 102; `/cib.xml` was collected instead")
 
 
 def test_a_pattern_takes_each_file_and_a_pipe_never_blocks(tmp_path):

@@ -52,7 +52,7 @@ def test_a_real_quorum_status_with_a_damaged_heading_is_read_up_to_it():
     found = gather([EVIDENCE / "insights-core" / "pcs_quorum_status__PCS_QUORUM_STATUS_INVALID.txt"])
 
     assert [(one.field, one.value) for one in found.observations] == [("cluster.stack", "corosync"), ("cluster.have_quorum", True)]
-    assert [one.reason for one in found.unread] == ["line 10: it has a section of another name, which was not read"]
+    assert [one.reason for one in found.unread] == ["line 10: it has an unrecognised section, which was not read"]
 
 
 def test_votes_flags_and_the_quorum_device_are_read():
@@ -75,7 +75,7 @@ def test_a_quorum_device_that_is_not_registered_is_not_denied():
 
 def test_bytes_that_are_no_text_are_refused_with_their_line():
     """A zero byte is a damaged file, not a value."""
-    with pytest.raises(UnreadableEvidence, match="not text") as refused:
+    with pytest.raises(UnreadableEvidence, match="binary data") as refused:
         said("corosync_quorumtool", QUORUM + b"\0")
     assert refused.value.place is not None
     assert refused.value.place.line == QUORUM.count(b"\n") + 1

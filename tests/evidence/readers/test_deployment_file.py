@@ -9,6 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.errors import DeploymentFileError
+from supportable.evidence.read import read_files
 from supportable.evidence.readers.deployment_file import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.deployment import assemble
@@ -78,18 +79,18 @@ def test_json_is_read_like_yaml():
         ("workload: {service_pack: -1}", "d.yaml:1:26", "`-1` is not a whole number"),
         ("cluster: {geographically_dispersed: perhaps}", "d.yaml:1:37", "`perhaps` is not `true` or `false`"),
         ("clster: {service: mscs}\ncluster: none", "d.yaml:1:1", "did you mean `cluster`?"),
-        ("cluster: {service: mscs}\ncluster: none", "d.yaml:2:1", "key `cluster` is written twice"),
-        ("nodes: {name: a}", "d.yaml:1:9", "`nodes` is a list"),
-        ("nodes: [{name: a}, {name: A}]", "d.yaml:1:20", "`A` stands twice"),
-        ("cluster: &a {service: mscs}", "d.yaml:1:10", "anchors and tags are not accepted"),
-        ("cluster: {service: mscs", "d.yaml:2:1", "not readable as YAML or JSON"),
+        ("cluster: {service: mscs}\ncluster: none", "d.yaml:2:1", "duplicate key `cluster`"),
+        ("nodes: {name: a}", "d.yaml:1:9", "`nodes` must be a list"),
+        ("nodes: [{name: a}, {name: A}]", "d.yaml:1:20", "`A` appears twice"),
+        ("cluster: &a {service: mscs}", "d.yaml:1:10", "anchors and tags are not allowed"),
+        ("cluster: {service: mscs", "d.yaml:2:1", "invalid YAML or JSON"),
         ("contracts: [{until: 2027-02-30}]", "d.yaml:1:21", "is not a date"),
         ("contracts: [{until: 20270131}]", "d.yaml:1:21", "is not a date"),
-        ("deployment: a\nnodes.os.release: rhel-9", "d.yaml:2:1", "belongs to each of the nodes"),
-        ("replication: fast", "d.yaml:1:14", "`replication` is a group of fields"),
-        ("workload: {product: [a]}", "d.yaml:1:21", "takes one value"),
+        ("deployment: a\nnodes.os.release: rhel-9", "d.yaml:2:1", "must be set on an item of `nodes`"),
+        ("replication: fast", "d.yaml:1:14", "`replication` must be a group of fields"),
+        ("workload: {product: [a]}", "d.yaml:1:21", "takes a single value"),
         ("deployment: a\n---\ncluster: none", "d.yaml:2:1", "a second document"),
-        ("- cluster", "d.yaml:1:1", "a deployment file is a mapping"),
+        ("- cluster", "d.yaml:1:1", "a deployment file must be a mapping"),
     ],
 )
 def test_a_mistake_is_named_with_its_place_and_what_to_do(text, place, part):
@@ -235,17 +236,17 @@ def test_what_is_said_of_all_nodes_holds_for_each():
         {"nodes.os.release": "windows-server-2022", "nodes.os.service_pack": 0}
     ] * 2
     assert problems(text + "  - {name: c, os: RHEL 9}\n") == [
-        "d.yaml:1:11: operating system: Windows Server 2022 here, RHEL 9 at line 5\nhint: these two lines disagree; mend one of them"
+        "d.yaml:1:11: operating system: Windows Server 2022 here, RHEL 9 on line 5\nhint: these two lines conflict; correct one of them"
     ]
-    assert "the file names none" in problems("workload: SQL Server 2022 on Windows Server 2022")[0]
+    assert "the file lists none" in problems("workload: SQL Server 2022 on Windows Server 2022")[0]
 
 
 @pytest.mark.parametrize(
     ("text", "line", "part"),
     [
-        ("workload:\n  product: Exchange 2019\n  release: 2016", 3, "Exchange Server 2016 here, Exchange Server 2019 at line 2"),
-        ("workload:\n  topology: AG\ncluster:\n  service: DAG", 4, "DAG here, availability group at line 2"),
-        ("nodes:\n  - name: a\n    os: RHEL 9.4\n    os release: RHEL 8", 4, "RHEL 8 here, RHEL 9 at line 3"),
+        ("workload:\n  product: Exchange 2019\n  release: 2016", 3, "Exchange Server 2016 here, Exchange Server 2019 on line 2"),
+        ("workload:\n  topology: AG\ncluster:\n  service: DAG", 4, "DAG here, availability group on line 2"),
+        ("nodes:\n  - name: a\n    os: RHEL 9.4\n    os release: RHEL 8", 4, "RHEL 8 here, RHEL 9 on line 3"),
     ],
 )
 def test_two_lines_that_disagree_are_a_mistake_with_both_lines(text, line, part):
@@ -263,3 +264,28 @@ def test_a_bare_release_is_one_of_the_product_beside_it(product, release):
     """`2019` is SQL Server 2019 where SQL Server is the product, whether it is called release or version."""
     for key in ("release", "version"):
         assert read(f"workload: {{{key}: 2019, product: {product}}}").values["workload.release"] == release
+
+
+def test_flow_style_gives_the_same_facts_as_block_style():
+    """A file that is one YAML flow mapping is a deployment file, whichever key comes first."""
+    entries = ["deployment: x", "nodes: [{name: a}, {name: b}]", "os: RHEL 9.4", "cluster: {service: pacemaker}"]
+
+    def facts(text: str):
+        reading = read_files({"d.yaml": text.encode()})
+        nodes = reading.deployment.listing("nodes")
+        assert (reading.read, nodes.complete) == ((("d.yaml", "deployment-file"),), True), text
+        return reading.deployment.name, reading.deployment.values, [(node.name, node.values) for node in nodes.items]
+
+    expected = facts("\n".join(entries))
+    assert expected[1]["cluster.service"] == "pacemaker" and expected[2][1][1]["nodes.os.release"] == "rhel-9"
+    for first in range(len(entries)):
+        line = ", ".join(entries[first:] + entries[:first])
+        for layout in ("{%s}", "{ %s }\n", "# a comment\n---\n{%s}\n", "--- {%s}\n", "{\n  # a comment\n  %s\n}\n"):
+            assert facts(layout % line) == expected
+
+
+def test_other_text_in_braces_is_not_a_deployment_file():
+    """Keys of a deployment file do not count when they are nested, inside a string, or not the first key of JSON."""
+    texts = [b"{a: {nodes: []}}", b'{a: "x, nodes: y"}', b"{a: b} nodes: c", b'{"a": 1, "nodes": []}', b"{code:yaml}, nodes: a", b"{a, b}"]
+
+    assert [text for text in texts if READER.recognises(Evidence("d", text))] == []

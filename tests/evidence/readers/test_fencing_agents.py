@@ -60,4 +60,4 @@ def test_a_real_cluster_that_is_shot_by_ssh_has_no_fencing_device():
     found = gather([EVIDENCE / "pacemaker" / "cib-2.1.9" / "novell-252693.xml"]).observations
     (one,) = [one for one in found if isinstance(one, Observation) and one.field == "cluster.fencing_devices"]
 
-    assert (one.value, one.source.place) == (0, "primitives of class stonith, without 1 that only serves tests")
+    assert (one.value, one.source.place) == (0, "primitives of class stonith, excluding 1 for testing only")

@@ -38,7 +38,7 @@ def test_a_system_that_no_policy_names_is_named_as_such(identity: str, version: 
 
     assert (found.observations, found.read) == ((), ())
     assert [one.reason for one in found.unread] == [
-        f"line 2: `{f'{identity} {version}'.strip()}` is none of the releases that policies name"
+        f"line 2: `{f'{identity} {version}'.strip()}` is not a release that any known policy mentions"
     ]
 
 
@@ -49,7 +49,7 @@ def test_the_real_os_release_is_none_that_policies_know():
 
     assert (found.observations, [one.reason for one in found.unread]) == (
         (),
-        ["line 3: `opensuse-leap 15.2` is none of the releases that policies name"],
+        ["line 3: `opensuse-leap 15.2` is not a release that any known policy mentions"],
     )
 
 

@@ -16,7 +16,7 @@ def test_the_domain_of_a_witness_is_not_that_of_the_nodes():
     answer = Advisor().check(reading, as_of="2026-12-18").answer
 
     assert all("nodes.domain" not in node.facts for node in reading.deployment.listing("nodes").items)
-    assert answer.not_understood == ("cluster.witness.domain (no such key; did you mean cluster.witness.in_domain?)",)
+    assert answer.not_understood == ("cluster.witness.domain (unknown key; did you mean cluster.witness.in_domain?)",)
     assert "`cluster.witness.domain`" in answer.headline
 
 

@@ -33,7 +33,7 @@ def test_hastatus_lists_all_systems_whatever_their_state():
 
 def test_hastatus_that_breaks_off_among_the_systems_lists_none():
     """Without a heading after the systems, one may be lost."""
-    with pytest.raises(UnreadableEvidence, match="breaks off"):
+    with pytest.raises(UnreadableEvidence, match="it ends in the middle"):
         said("veritas_hastatus", HASTATUS.partition(b"-- GROUP")[0])
 
 

@@ -56,7 +56,7 @@ def test_a_supportconfig_without_a_known_part_says_so(tmp_path):
     """Sections that no reader knows are a reason, not a silence."""
     (tmp_path / "x.txt").write_bytes(LINE % b"Command" + b"# /bin/date\nMon Jan 1\n")
 
-    assert [one.reason for one in read_evidence([tmp_path]).unread] == ["none of its parts is of a format that a reader knows"]
+    assert [one.reason for one in read_evidence([tmp_path]).unread] == ["none of its sections has a recognised format"]
 
 
 def test_other_text_is_one_piece():

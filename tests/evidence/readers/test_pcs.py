@@ -134,7 +134,7 @@ def test_a_configuration_of_crm_counts_members_and_devices():
 
 def test_a_configuration_that_breaks_off_is_refused():
     """A definition that goes on has lost what it says."""
-    with pytest.raises(UnreadableEvidence, match="breaks off"):
+    with pytest.raises(UnreadableEvidence, match="it ends in the middle"):
         said("crm_configure", CRM_CONFIGURE.rpartition(b"\n\tresource")[0])
 
 

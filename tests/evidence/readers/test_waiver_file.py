@@ -53,11 +53,11 @@ def test_all_mistakes_of_a_file_are_told_at_once(tmp_path):
         "`reference` is missing",
         "`approver` is missing",
         "`reason` is missing",
-        "`soon` is not a day",
+        "`soon` is not a date",
     ):
         assert expected in told
-    assert "waivers.yaml:5:12: `2026-12-31` is not a day or a moment with its time zone" in told
-    assert "waivers.yaml:6:5: a waiver is a mapping" in told
+    assert "waivers.yaml:5:12: `2026-12-31` is not a date or time with a time zone" in told
+    assert "waivers.yaml:6:5: a waiver must be a mapping" in told
     assert all(one.hint for one in caught.value.problems)
 
 
@@ -68,3 +68,11 @@ def test_an_issuer_may_be_called_by_its_name():
     assert [issuer_called(one) for one in ("Microsoft", "RedHat", "Red Hat", "VMware", "Contoso")] == [
         "microsoft", "red-hat", "red-hat", "broadcom", "Contoso",
     ]  # fmt: skip
+
+
+def test_a_waiver_file_can_be_one_line_of_flow_style(tmp_path):
+    """The YAML style does not matter."""
+    file = tmp_path / "waivers.yaml"
+    file.write_text("{waivers: [{" + ", ".join(line.strip(" -") for line in WHOLE.splitlines()[1:]) + "}]}")
+
+    assert [waiver.reference for waiver in read_evidence([file]).waivers] == ["letter 1"]

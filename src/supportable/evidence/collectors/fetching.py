@@ -119,7 +119,7 @@ def _worth_telling(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
         # The older form of a command tells in plain words what is wrong with both.
         return here[-1:] or [one._replace(entry=one.entry._replace(how=hows)) for one in tried[:1]]
     if kept[0].entry.name.startswith("files/"):
-        instead = f"; `{kept[0].entry.how}` was taken instead" if len(item.ways) > 1 else ""
+        instead = f"; `{kept[0].entry.how}` was collected instead" if len(item.ways) > 1 else ""
         for one in here:
             if one.data is None:
                 kept.append(one._replace(entry=one.entry._replace(reason=one.entry.reason + instead)))
@@ -134,7 +134,7 @@ def _runs(way: Run, item: Item, where: Around, is_given_up: Callable[[], bool], 
     home = way.home and (way.home._replace(named_in=file) if way.home.named_in == FILE else way.home)
     homes = programs(program, home, where.root) if home else []
     if not homes and shutil.which(program, path=where.variables["PATH"]) is None:
-        yield Fetched(CollectedItem(way.name, f"`{program}`", "not-here", f"there is no command `{program}`"))
+        yield Fetched(CollectedItem(way.name, f"`{program}`", "not-here", f"command `{program}` not found"))
     elif item.login and not where.login:
         yield Fetched(CollectedItem(way.name, way.how, "not-asked", f"`--login` would add {item.why}"))
     elif not homes:
@@ -161,9 +161,9 @@ def _run(way: Run, line: str, item: Item, where: Around, is_given_up: Callable[[
         words = stderr.text or (stdout.text if item.login else "")
         return Fetched(entry._replace(outcome=_outcome(words), reason=_why(way.how, ran.exit_code, ran.why, words)))
     if stdout.is_too_large:
-        return Fetched(entry._replace(outcome="too-large", reason=f"`{way.how}` wrote more than {BYTES_MAX >> 20} MiB"))
+        return Fetched(entry._replace(outcome="too-large", reason=f"`{way.how}` produced more than {BYTES_MAX >> 20} MiB"))
     if not stdout.kept.strip():
-        return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` wrote nothing{_said(stderr.text)}"))
+        return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_said(stderr.text)}"))
     return _kept(entry, bytes(stdout.kept), item)
 
 
@@ -172,7 +172,7 @@ def _outcome(words: str) -> str:
 
 
 def _why(how: str, code: int | None, why: str, words: str) -> str:
-    return f"`{how}` {why or f'ended with exit code {code}'}{_said(words)}"
+    return f"`{how}` {why or f'failed with exit code {code}'}{_said(words)}"
 
 
 def _said(words: str) -> str:
@@ -195,13 +195,13 @@ def _copies(way: Copy, item: Item, where: Around) -> Iterator[Fetched]:
         return
     found = below(where.root, way.path)
     if not found:
-        yield Fetched(CollectedItem(name=way.name, how=way.how, outcome="not-here", reason=f"there is no `{way.path}`"))
+        yield Fetched(CollectedItem(name=way.name, how=way.how, outcome="not-here", reason=f"`{way.path}` not found"))
     for one in found[:FILES_MAX]:
         yield _copy(Copy(f"{way.path.rpartition('/')[0]}/{one.name}"), one, item)
     if len(found) > FILES_MAX:
         yield Fetched(
             CollectedItem(
-                name=way.name, how=way.how, outcome="too-large", reason=f"only the first {FILES_MAX} of {len(found)} files were taken"
+                name=way.name, how=way.how, outcome="too-large", reason=f"only the first {FILES_MAX} of {len(found)} files were collected"
             )
         )
 
@@ -212,7 +212,7 @@ def _settings(way: Settings, item: Item, where: Around) -> Iterator[Fetched]:
     files = [path for path in dict.fromkeys(paths) if path in once.values()][:FILES_MAX]
     found = [_copy(Copy(f"/{path.relative_to(where.root)}"), path, item, way.keep) for path in files]
     here = [one for one in found if one.entry.outcome != "not-here"]
-    yield from here or [Fetched(CollectedItem(way.name, way.paths[0], "not-here", f"no such settings are in {way.how}"))]
+    yield from here or [Fetched(CollectedItem(way.name, way.paths[0], "not-here", f"no relevant settings found in {way.how}"))]
 
 
 def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None = None) -> Fetched:
@@ -222,10 +222,10 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
         # A pipe without a writer would block for ever.
         with os.fdopen(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_CLOEXEC | os.O_NOCTTY), "rb") as file:
             if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
-                return Fetched(entry._replace(outcome="failed", reason=f"`{way.path}` is not a plain file"))
+                return Fetched(entry._replace(outcome="failed", reason=f"`{way.path}` is not a regular file"))
             data = file.read(BYTES_MAX + 1)
     except (FileNotFoundError, NotADirectoryError):
-        return Fetched(entry._replace(reason=f"there is no `{way.path}`"))
+        return Fetched(entry._replace(reason=f"`{way.path}` not found"))
     except PermissionError:
         return Fetched(entry._replace(outcome="not-permitted", reason=f"`{way.path}` cannot be read: permission denied"))
     except OSError as error:
@@ -240,7 +240,7 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
     if not data.strip():
         return Fetched(entry._replace(outcome="failed", reason=f"`{way.path}` is empty"))
     if way.only and data.strip() != way.only.encode():
-        return Fetched(entry._replace(reason=f"`{way.path}` says something else, which is not taken"))
+        return Fetched(entry._replace(reason=f"`{way.path}` has a different value, which is not collected"))
     return _kept(entry, data, item)
 
 

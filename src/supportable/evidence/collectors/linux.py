@@ -30,7 +30,7 @@ _PACKAGES = r"--showformat=${db:Status-Abbrev} ${Package} ${Version} ${Architect
 
 _PACEMAKER = (
     Item(
-        "Pacemaker's configuration and state; where the cluster does not run, the copy on disk, which may be older",
+        "Pacemaker configuration and status; if the cluster is stopped, the copy on disk, which may be out of date",
         (
             "cluster.service",
             "cluster.name",
@@ -49,15 +49,15 @@ _PACEMAKER = (
         cluster=True,
     ),
     Item(
-        "the cluster as it runs now: members, quorum, the options in force; older versions know only the second form",
+        "current cluster status: members, quorum and effective options; older versions support only the second command",
         ("cluster.service", "cluster.have_quorum", "cluster.fencing_enabled", "cluster.version"),
         (Run("crm_mon.xml", ("crm_mon", "--output-as=xml", "-1")), Run("crm_mon.xml", ("crm_mon", "--as-xml"))),
         cluster=True,
         by_hand=("pacemaker",),
     ),
-    Item("what the cluster calls this machine, which need not be its host name", (), (Run("crm_node.txt", ("crm_node", "--name")),)),
+    Item("this machine's node name, which can differ from its host name", (), (Run("crm_node.txt", ("crm_node", "--name")),)),
     Item(
-        "the fencing devices that the cluster has registered",
+        "registered fencing devices",
         ("cluster.fencing_devices",),
         (
             Run("stonith_registered.xml", ("stonith_admin", "--list-registered", "--output-as=xml")),
@@ -65,7 +65,7 @@ _PACEMAKER = (
         ),
     ),
     Item(
-        "which nodes were fenced, when, and whether it worked",
+        "fencing history",
         (),
         (
             Run("stonith_history.xml", ("stonith_admin", "--history", "*", "--verbose", "--output-as=xml")),
@@ -73,14 +73,14 @@ _PACEMAKER = (
         ),
     ),
     Item(
-        "the cluster as its administrators see it",
+        "cluster status as pcs reports it",
         ("cluster.service", "cluster.name", "cluster.have_quorum", "cluster.version"),
         (Run("pcs_status.txt", ("pcs", "status")),),
         limit_s=60,
         cluster=True,
     ),
     Item(
-        "the configuration as its administrators see it",
+        "cluster configuration as pcs reports it",
         ("cluster.name", "cluster.fencing_enabled", "cluster.fencing_devices", "cluster.no_quorum_policy"),
         (Run("pcs_config.txt", ("pcs", "config")),),
         limit_s=60,
@@ -115,14 +115,14 @@ _COROSYNC = (
         cluster=True,
     ),
     Item(
-        "the values that corosync runs with, where its file leaves them to their defaults",
+        "effective corosync settings, including defaults",
         ("cluster.token_timeout_ms", "cluster.transport", "cluster.two_node"),
         (Run("corosync-cmapctl.txt", ("corosync-cmapctl",)),),
         cluster=True,
     ),
-    Item("the state of the links", ("cluster.links",), (Run("corosync-cfgtool.txt", ("corosync-cfgtool", "-s"), (0, 1)),)),
+    Item("link status", ("cluster.links",), (Run("corosync-cfgtool.txt", ("corosync-cfgtool", "-s"), (0, 1)),)),
     Item(
-        "the settings of SBD",
+        "SBD settings",
         ("cluster.sbd", "cluster.watchdog_fencing"),
         (Copy("/etc/sysconfig/sbd"), Copy("/etc/default/sbd")),
         by_hand=("pacemaker",),
@@ -130,7 +130,7 @@ _COROSYNC = (
 )
 
 _OTHER_CLUSTERS = (
-    Item("a cluster with cman", ("cluster.service", "cluster.fencing_enabled"), (Copy("/etc/cluster/cluster.conf"),), cluster=True),
+    Item("cman configuration", ("cluster.service", "cluster.fencing_enabled"), (Copy("/etc/cluster/cluster.conf"),), cluster=True),
     Item(
         "Veritas Cluster Server: members and groups",
         ("cluster.service", "cluster.name", "cluster.configuration_includes"),
@@ -138,25 +138,23 @@ _OTHER_CLUSTERS = (
         cluster=True,
     ),
     Item(
-        "Veritas Cluster Server as it runs",
+        "Veritas Cluster Server status",
         ("cluster.service",),
         (Run("hastatus.txt", ("hastatus", "-sum")),),
         cluster=True,
         by_hand=("veritas",),
     ),
     Item(
-        "Serviceguard as it runs",
+        "Serviceguard status",
         ("cluster.service",),
         (Run("cmviewcl.txt", ("cmviewcl", "-v", "-f", "line")),),
         limit_s=60,
         cluster=True,
         by_hand=("serviceguard",),
     ),
+    Item("LifeKeeper status", ("cluster.service",), (Run("lcdstatus.txt", ("lcdstatus", "-e")),), cluster=True, by_hand=("lifekeeper",)),
     Item(
-        "LifeKeeper as it runs", ("cluster.service",), (Run("lcdstatus.txt", ("lcdstatus", "-e")),), cluster=True, by_hand=("lifekeeper",)
-    ),
-    Item(
-        "which cluster services are installed, start by themselves, and run",
+        "which cluster services are installed, enabled and running",
         ("cluster.service", "cluster.sbd"),
         (Run("systemctl_show.txt", ("systemctl", "show", _SERVICE_PROPERTIES, *SERVICES)),),
     ),
@@ -165,35 +163,35 @@ _OTHER_CLUSTERS = (
 _MACHINE = (
     Item("the operating system", ("nodes.os.release", "nodes.os.minor_release", "nodes.os.service_pack"), (Copy("/etc/os-release"),),
          by_hand=("linux",)),
-    Item("the release of Oracle Linux", ("nodes.os.release", "nodes.os.minor_release"), (Copy("/etc/oracle-release"),)),
-    Item("the release of RHEL and what is built like it", ("nodes.os.release", "nodes.os.minor_release"), (Copy("/etc/redhat-release"),)),
+    Item("the Oracle Linux release", ("nodes.os.release", "nodes.os.minor_release"), (Copy("/etc/oracle-release"),)),
+    Item("the release of RHEL or a RHEL rebuild", ("nodes.os.release", "nodes.os.minor_release"), (Copy("/etc/redhat-release"),)),
     Item("the service pack of older SLES", ("nodes.os.release", "nodes.os.service_pack"), (Copy("/etc/SuSE-release"),)),
     Item("kernel and architecture", ("nodes.os.architecture",), (Run("uname.txt", ("uname", "-a")),), by_hand=("linux",)),
     Item(
         # It ends with 1 and writes `none` on a physical machine: systemd-detect-virt(1).
-        "whether the machine is virtual, as systemd sees it",
+        "whether the machine is virtual, according to systemd",
         ("nodes.virtual", "nodes.hypervisor"),
         (Run("systemd-detect-virt.txt", ("systemd-detect-virt",), (0, 1)),),
         by_hand=("linux",),
     ),
-    Item("whether the machine is virtual, as virt-what sees it", ("nodes.virtual", "nodes.hypervisor", "nodes.cloud"),
+    Item("whether the machine is virtual, according to virt-what", ("nodes.virtual", "nodes.hypervisor", "nodes.cloud"),
          (Run("virt-what.txt", ("virt-what",)),)),
     *(
-        Item(f"the {what} that the firmware names", serves, (Copy(f"/sys/class/dmi/id/{file}"),))
+        Item(f"the {what}, as reported by the firmware", serves, (Copy(f"/sys/class/dmi/id/{file}"),))
         for file, what, serves in (
-            ("sys_vendor", "maker of the machine", ("hardware.vendor", "nodes.virtual", "nodes.hypervisor", "nodes.cloud")),
-            ("product_name", "model of the machine", ("hardware.model", "nodes.virtual", "nodes.hypervisor")),
-            ("product_version", "version of the model", ()),
-            ("board_vendor", "maker of the board", ("nodes.virtual",)),
-            ("bios_vendor", "maker of the firmware", ("nodes.virtual",)),
-            ("bios_version", "version of the firmware", ()),
-            ("bios_date", "date of the firmware", ()),
+            ("sys_vendor", "system manufacturer", ("hardware.vendor", "nodes.virtual", "nodes.hypervisor", "nodes.cloud")),
+            ("product_name", "system model", ("hardware.model", "nodes.virtual", "nodes.hypervisor")),
+            ("product_version", "system version", ()),
+            ("board_vendor", "board manufacturer", ("nodes.virtual",)),
+            ("bios_vendor", "BIOS vendor", ("nodes.virtual",)),
+            ("bios_version", "BIOS version", ()),
+            ("bios_date", "BIOS date", ()),
         )
     ),
-    Item("the tag that every machine in Azure has; the asset tags of other machines are their owner's, and are left",
+    Item("the asset tag, only if it is the one shared by all Azure machines",
          ("nodes.cloud",), (Copy("/sys/class/dmi/id/chassis_asset_tag", only=AZURE_CHASSIS),)),
     Item(
-        "the versions of the cluster's packages",
+        "versions of the cluster packages",
         ("nodes.cluster_stack_version", "nodes.corosync_version", "nodes.cman_version", "nodes.qdevice_version"),
         (Run("dpkg-query.txt", ("dpkg-query", "--show", _PACKAGES)), Run("rpm-qa.txt", ("rpm", "-qa"))),
         limit_s=60,

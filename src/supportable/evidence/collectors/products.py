@@ -21,9 +21,9 @@ CREDENTIALS = {
 _RELEASE = ("workload.product", "workload.release")
 
 _PROXMOX = (
-    Item("the release of Proxmox VE", ("nodes.hypervisor",), (Run("pveversion.txt", ("pveversion", "-v")),), by_hand=("proxmox-ve",)),
+    Item("the Proxmox VE release", ("nodes.hypervisor",), (Run("pveversion.txt", ("pveversion", "-v")),), by_hand=("proxmox-ve",)),
     Item(
-        "the cluster of Proxmox VE: name, transport, votes",
+        "the Proxmox VE cluster: name, transport, votes",
         ("cluster.name", "cluster.transport", "cluster.expected_votes", "cluster.have_quorum"),
         (Run("pvecm_status.txt", ("pvecm", "status"), (0, 1)),),
         cluster=True,
@@ -37,17 +37,20 @@ PATRONI = Settings(
 )
 _PATRONI = (
     Item(
-        "Patroni's cluster, this member and its folders; no other settings", ("cluster.service", "cluster.name"), (PATRONI,), cluster=True
+        "Patroni cluster name, member name and directories; no other settings",
+        ("cluster.service", "cluster.name"),
+        (PATRONI,),
+        cluster=True,
     ),
     Item(
-        "the version of Patroni",
+        "the Patroni version",
         ("cluster.version",),
         (Run("patronictl_version.txt", ("patronictl", "version")),),
         needs=PATRONI.name,
         by_hand=("patroni",),
     ),
     Item(
-        "Patroni's members, from its configuration store",
+        "Patroni members, from the configuration store",
         ("cluster.service", "cluster.name", "workload.product"),
         (Run("patronictl_list.txt", ("patronictl", "-c", FILE, "list")),),
         cluster=True,
@@ -55,13 +58,13 @@ _PATRONI = (
         by_hand=("patroni",),
     ),
     Item(
-        "the release of the PostgreSQL that Patroni starts",
+        "the PostgreSQL release that Patroni starts",
         _RELEASE,
         (Run("postgres_version.txt", ("postgres", "--version"), home=Home("{}", FILE, r"""^ +bin_dir: ["']?(/[^"'\n]+)""")),),
         needs=PATRONI.name,
     ),
     Item(
-        "the release of the PostgreSQL that runs",
+        "the release of the running PostgreSQL server",
         _RELEASE,
         (Run("psql_version.txt", ("psql", "-X", "-w", "-c", "SELECT version()")),),
         login=True,
@@ -78,16 +81,21 @@ _WSREP = (
     " SHOW GLOBAL STATUS LIKE 'wsrep%'"
 )
 _GALERA = (
-    Item("Galera's cluster and members; no other settings", ("workload.topology", "cluster.name"), (GALERA,), cluster=True),
+    Item("Galera cluster name and members; no other settings", ("workload.topology", "cluster.name"), (GALERA,), cluster=True),
     Item(
-        "the release of MariaDB",
+        "the MariaDB release",
         _RELEASE,
         tuple(Run("mariadbd_version.txt", (server, "--version")) for server in ("mariadbd", "mysqld")),
         needs=GALERA.name,
     ),
-    Item("which of Galera's members this machine is", (), (Run("hostname_addresses.txt", ("hostname", "-I")),), needs=GALERA.name),
     Item(
-        "the MariaDB that runs, and Galera's members now",
+        "this machine's addresses, to identify it among the Galera members",
+        (),
+        (Run("hostname_addresses.txt", ("hostname", "-I")),),
+        needs=GALERA.name,
+    ),
+    Item(
+        "the release of the running MariaDB server and the current Galera members",
         (*_RELEASE, "workload.topology"),
         tuple(Run("wsrep_status.txt", (client, "--table", "-e", _WSREP)) for client in ("mariadb", "mysql")),
         needs=GALERA.name,
@@ -100,15 +108,15 @@ _GRID = Home("{}/bin", "/etc/oracle/olr.loc", r"^crs_home=(/\S+)")
 _DATABASES = Home("{}/OPatch", "/etc/oratab", r"^[A-Za-z][\w$#]*:(/[^:\n]+):")
 _ORACLE = (
     Item(
-        "the version of Oracle Clusterware",
+        "the Oracle Clusterware version",
         ("cluster.service", "cluster.version"),
         (Run("crsctl_activeversion.txt", ("crsctl", "query", "crs", "activeversion"), home=_GRID),),
         cluster=True,
         by_hand=("oracle-rac",),
     ),
-    Item("the nodes of Oracle Clusterware", (), (Run("olsnodes.txt", ("olsnodes", "-s", "-t"), home=_GRID),), by_hand=("oracle-rac",)),
+    Item("the Oracle Clusterware nodes", (), (Run("olsnodes.txt", ("olsnodes", "-s", "-t"), home=_GRID),), by_hand=("oracle-rac",)),
     Item(
-        "the release update of each Oracle home; opatch writes a log of its own there",
+        "the release update of each Oracle home; opatch writes its own log there",
         (*_RELEASE, "workload.version"),
         (Run("opatch_lspatches.txt", ("opatch", "lspatches"), home=_DATABASES),),
         limit_s=60,
@@ -143,9 +151,9 @@ _HANA = (
         (Run("HDB_version.txt", ("HDB", "version"), home=Home("/usr/sap/*/HDB[0-9][0-9]")),),
         by_hand=("sap-hana",),
     ),
-    Item("how many systems of SAP HANA are installed", ("nodes.hana_systems",), (Copy("/usr/sap/sapservices"),), by_hand=("sap-hana",)),
+    Item("the number of installed SAP HANA systems", ("nodes.hana_systems",), (Copy("/usr/sap/sapservices"),), by_hand=("sap-hana",)),
     Item(
-        "the system replication of SAP HANA as the cluster sees it",
+        "SAP HANA system replication status in the cluster",
         (*_RELEASE, "workload.service_pack"),
         (Run("SAPHanaSR-showAttr.txt", ("SAPHanaSR-showAttr",)),),
         by_hand=("sap-hana",),
@@ -167,7 +175,7 @@ _SQL_SERVER = (
         by_hand=("sql-server",),
     ),
     Item(
-        "the availability groups of SQL Server and their replicas",
+        "SQL Server availability groups and their replicas",
         ("workload.topology", "workload.replicas", "workload.synchronous_replicas"),
         (Run("sqlcmd_replicas.txt", (*_SQLCMD, _REPLICAS)),),
         needs="commands/sqlcmd_version.txt",
@@ -178,13 +186,13 @@ _SQL_SERVER = (
 
 _EXPRESSCLUSTER = (
     Item(
-        "EXPRESSCLUSTER as it runs",
+        "EXPRESSCLUSTER status",
         ("cluster.service", "cluster.name"),
         (Run("clpstat.txt", ("clpstat", "--long")),),
         cluster=True,
         by_hand=("expresscluster",),
     ),
-    Item("EXPRESSCLUSTER's configuration", ("cluster.service", "cluster.name"), (Copy("/opt/nec/clusterpro/etc/clp.conf"),), cluster=True),
+    Item("EXPRESSCLUSTER configuration", ("cluster.service", "cluster.name"), (Copy("/opt/nec/clusterpro/etc/clp.conf"),), cluster=True),
 )
 
 PRODUCTS: tuple[Item, ...] = (*_PROXMOX, *_PATRONI, *_GALERA, *_ORACLE, *_HANA, *_SQL_SERVER, *_EXPRESSCLUSTER)

@@ -24,18 +24,18 @@ class Script(NamedTuple):
     note: str = ""
 
 
-_NO_READER = "No reader knows the output of its own commands: name it and its nodes in a deployment file."
+_NO_READER = "The output of its own commands is not recognised, so list the product and its nodes in a deployment file."
 LINUX = {
     "pacemaker": Script("Pacemaker", ("pacemaker",)),
     "sap-hana": Script("SAP HANA with Pacemaker", ("pacemaker", "sap-hana"), "Run `HDB version` as the instance's <sid>adm."),
     "sql-server": Script(
         "SQL Server on Linux",
         ("pacemaker", "sql-server"),
-        "sqlcmd is in /opt/mssql-tools18/bin; add `-U LOGIN` unless SQLCMDUSER is set, and type the password only when it asks.",
+        "sqlcmd is in /opt/mssql-tools18/bin; add `-U LOGIN` unless SQLCMDUSER is set, and type the password only when prompted.",
     ),
-    "postgresql": Script("PostgreSQL with Pacemaker", ("pacemaker", "postgresql"), "Run psql as an account that may log in."),
+    "postgresql": Script("PostgreSQL with Pacemaker", ("pacemaker", "postgresql"), "Run psql as an account that can log in."),
     "patroni": Script(
-        "Patroni with PostgreSQL", ("patroni",), "Give patronictl your configuration file, and run psql as an account that may log in."
+        "Patroni with PostgreSQL", ("patroni",), "Pass your configuration file to patronictl, and run psql as an account that can log in."
     ),
     "galera": Script("MariaDB with Galera", ("galera",), "Before MariaDB 10.4, the client is called mysql."),
     "oracle-rac": Script(
@@ -94,7 +94,7 @@ def script(product: str, *, windows: bool, width: int) -> str:
         raise UsageError(f"there is no script for `{product}`{where}", None, "; ".join(f"{key}: {names}" for key, names in listed.items()))
     about = (
         f"{chosen.title}. On each node, as {'an administrator in PowerShell' if windows else 'root'}, run these commands one at a time;"
-        f" they change nothing. {chosen.note} Copy the terminal's text, prompts included, into a file for that node, then:"
+        f" they change nothing. {chosen.note} Copy the terminal output, including the prompts, into one file per node, then run:"
     )
     lines = [*(f"# {line}" for line in filled(" ".join(about.split()), width - 2)), "#   supportable check NODE1.txt NODE2.txt"]
     commands = _windows_commands(name, chosen) if windows else _linux_commands((*chosen.parts, "linux"))

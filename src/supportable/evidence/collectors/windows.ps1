@@ -1,22 +1,22 @@
 #Requires -Version 3.0
-# supportable collect, for a Windows cluster node.
+# supportable collect for a Windows cluster node.
 #
-# Read this script before you run it: it is short, and it is all that runs. It asks Windows, the cluster, SQL Server's registry keys,
-# Exchange and VMware Tools, and writes the answers into one new folder and one zip of it, in the folder that you name.
-# It changes nothing else: part 1 only asks. It never runs Test-Cluster; it takes the last report that somebody made with it.
-# Passwords, keys, tokens, serial numbers and mail addresses are taken out of each answer (part 2). Nothing is sent anywhere.
-# What fails for one service, command or server is written down, and the rest goes on.
-# It is tested under PowerShell 7 with stand-ins for the cmdlets. It was never run on Windows: try it on a test machine first.
+# Review this script before you run it: it is short and self-contained. It queries Windows, the cluster, the SQL Server registry keys,
+# Exchange and VMware Tools, and writes the results to a new folder and a zip file in the destination folder.
+# It changes nothing else: the commands in part 1 are read-only. It never runs Test-Cluster; it copies the latest existing report.
+# Passwords, keys, tokens, serial numbers and email addresses are redacted from all output (part 2). Nothing is sent anywhere.
+# If a service, command or server fails, the failure is recorded and collection continues.
+# It is tested under PowerShell 7 with mock cmdlets. It has never been run on Windows: try it on a test machine first.
 #
 #   powershell.exe -NoProfile -File collect.ps1 -Destination C:\Temp
 #
 # With -Login it also signs in to the clustered instances of SQL Server as you (Windows authentication) and runs the two queries below.
 #
-# Run it as an administrator on each node, on a server with Exchange in the Exchange Management Shell. Bring the zips together, then:
+# Run it as an administrator on each node (on Exchange servers, in the Exchange Management Shell). Then check the zip files together:
 #
 #   supportable check NODE1.zip NODE2.zip
 #
-# Cmdlets have no time limits: if one hangs, stop it with Ctrl+C; the folder that is left is not complete and has no manifest.
+# Cmdlets have no time limits: if one hangs, stop it with Ctrl+C; the remaining folder is incomplete and has no manifest.
 
 param(
     [string] $Destination = (Get-Location).Path,
@@ -26,8 +26,8 @@ param(
 Set-StrictMode -Version 2.0
 $ErrorActionPreference = 'Stop'
 
-# Part 1. What is collected: the name of the answer, what it is for, and the command. An item that `Needs` a product is asked only
-# where that is installed; `Keep` chooses from the answer; `Form` is that of the file, where it is not CLIXML.
+# Part 1. The items to collect: output name, purpose and command. An item that `Needs` a product runs only if that product is
+# installed. `Keep` filters the output. `Form` is the file format (default: CLIXML).
 
 $ThisServer = $env:COMPUTERNAME
 $SqlKey = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server'
@@ -43,7 +43,7 @@ $Items = @(
             Select-Object -Property SMBIOSAssetTag } }
     @{ Name = 'VMwareToolboxCmd'; Why = 'the version of vSphere'; Needs = 'VMware Tools'; Form = 'txt'
         Keep = { $input | Where-Object { $_ -like 'version*' } }; Get = {
-        & $VMwareTool stat raw text session; if ($LASTEXITCODE -ne 0) { throw "it ended with $LASTEXITCODE" } } }
+        & $VMwareTool stat raw text session; if ($LASTEXITCODE -ne 0) { throw "exit code $LASTEXITCODE" } } }
     @{ Name = 'InstallationType'; Why = 'whether it is Server Core'; Get = {
         Get-ItemProperty -LiteralPath 'HKLM:\SOFTWARE\Microsoft\Windows NT\CurrentVersion' |
             Select-Object -ExpandProperty InstallationType } }
@@ -52,20 +52,20 @@ $Items = @(
     @{ Name = 'Win32_DeviceGuard'; Why = 'whether Credential Guard runs'; Get = {
         Get-CimInstance -Namespace 'root\Microsoft\Windows\DeviceGuard' -ClassName Win32_DeviceGuard } }
     @{ Name = 'Get-ADForest'; Why = 'the functional level of the forest'; Get = { Get-ADForest } }
-    @{ Name = 'Get-HotFix'; Why = 'updates that a policy asks for'; Get = { Get-HotFix } }
+    @{ Name = 'Get-HotFix'; Why = 'updates that a policy requires'; Get = { Get-HotFix } }
 
     @{ Name = 'Get-Cluster'; Why = 'name, functional level, Storage Spaces Direct'; Get = { Get-Cluster } }
     @{ Name = 'Get-ClusterNode'; Why = 'the complete list of nodes, and their states'; Get = { Get-ClusterNode } }
     @{ Name = 'Get-ClusterQuorum'; Why = 'the quorum model and its witness'; Get = { Get-ClusterQuorum } }
-    @{ Name = 'Get-ClusterGroup'; Why = 'what the cluster serves'; Get = { Get-ClusterGroup } }
-    @{ Name = 'Get-ClusterResource'; Why = 'what the groups are made of'; Get = { Get-ClusterResource } }
+    @{ Name = 'Get-ClusterGroup'; Why = 'the clustered roles'; Get = { Get-ClusterGroup } }
+    @{ Name = 'Get-ClusterResource'; Why = 'the resources of each role'; Get = { Get-ClusterResource } }
     @{ Name = 'Get-ClusterNetwork'; Why = 'the networks between the nodes'; Get = { Get-ClusterNetwork } }
-    @{ Name = 'Get-ClusterSharedVolume'; Why = 'shared volumes, which some workloads must not use'; Get = { Get-ClusterSharedVolume } }
+    @{ Name = 'Get-ClusterSharedVolume'; Why = 'shared volumes, which some applications must not use'; Get = { Get-ClusterSharedVolume } }
     @{ Name = 'Get-Disk'; Why = 'how a virtual machine reaches shared disks'; Get = {
         Get-Disk | Select-Object -Property 'FriendlyName', 'BusType', 'IsBoot', 'IsClustered' } }
     @{ Name = 'Get-StoragePool'; Why = 'pools of Storage Spaces'; Get = {
         Get-StoragePool | Select-Object -Property 'FriendlyName', 'IsPrimordial', 'IsClustered' } }
-    @{ Name = 'Get-PhysicalDisk'; Why = 'whether the pools of the cluster hold disks of a SAN'; Get = {
+    @{ Name = 'Get-PhysicalDisk'; Why = 'whether the pools of the cluster contain SAN disks'; Get = {
         Get-StoragePool | Where-Object { $_.IsClustered -and -not $_.IsPrimordial } | Get-PhysicalDisk |
             Select-Object -Property 'FriendlyName', 'BusType', 'MediaType', 'CannotPoolReason' } }
 
@@ -85,7 +85,7 @@ $Items = @(
         Get-Command -Name ExSetup.exe | Select-Object -ExpandProperty FileVersionInfo } }
 )
 
-# Only with -Login, of each clustered instance.
+# Run only with -Login, against each clustered instance.
 $Queries = [ordered] @{
     version = "SELECT SERVERPROPERTY('ProductVersion') AS ProductVersion, SERVERPROPERTY('ProductLevel') AS ProductLevel,
         SERVERPROPERTY('ProductUpdateLevel') AS ProductUpdateLevel, SERVERPROPERTY('Edition') AS Edition,
@@ -94,7 +94,7 @@ $Queries = [ordered] @{
         FROM sys.availability_replicas r JOIN sys.availability_groups g ON g.group_id = r.group_id"
 }
 
-# One value below SQL Server's key; nothing where it is not there.
+# Returns a value under the SQL Server registry key, or nothing if it does not exist.
 function Get-SqlValue([string] $Key, [string] $Name) {
     Get-ItemProperty -LiteralPath "$SqlKey\$Key" -Name $Name -ErrorAction Ignore | Select-Object -ExpandProperty $Name
 }
@@ -132,10 +132,10 @@ function Get-OwnDatabase {
         Select-Object -ExpandProperty Name
 }
 
-# Files that are copied: the last validation report, in the forms that Windows keeps it in.
+# Files that are copied: the last validation report, in every format that Windows saved.
 $Reports = Join-Path -Path $env:SystemRoot -ChildPath 'Cluster\Reports'
 
-# Part 2. What is taken out of every answer. Each pattern keeps its first and second group.
+# Part 2. Redaction, applied to all output. Each pattern keeps its first and second group.
 
 $Secret = '(?:pass(?:word|wd|phrase|code)|pwd|secret|token|community|credential|(?:api|access|private|shared)[ _.-]?key)'
 $Patterns = @(
@@ -147,7 +147,7 @@ $Patterns = @(
     @{ What = 'mail addresses'; Pattern = '()[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+()'; Put = '[mail address]' }
 )
 
-# What one answer became: this is what the manifest says of it.
+# Returns the manifest entry of one item.
 function Get-Entry([string] $Name, [string] $How, [string] $Outcome, [string] $Reason, [double] $Seconds, [int] $Redacted) {
     $Entry = [ordered] @{
         name = $Name; how = $How; outcome = $Outcome; reason = (Get-WithoutSecrets -Text $Reason).Text
@@ -162,32 +162,32 @@ function Get-Entry([string] $Name, [string] $How, [string] $Outcome, [string] $R
     $Entry
 }
 
-# A text without its secrets, and how many there were.
+# Returns the redacted text and the number of redactions.
 function Get-WithoutSecrets([string] $Text) {
     $Count = 0
-    foreach ($One in $Patterns) {
-        $Regex = New-Object -TypeName Text.RegularExpressions.Regex -ArgumentList $One.Pattern, 'IgnoreCase, CultureInvariant'
+    foreach ($Rule in $Patterns) {
+        $Regex = New-Object -TypeName Text.RegularExpressions.Regex -ArgumentList $Rule.Pattern, 'IgnoreCase, CultureInvariant'
         $Count += $Regex.Matches($Text).Count
-        $Text = $Regex.Replace($Text, '${1}' + $One.Put + '${2}')
+        $Text = $Regex.Replace($Text, '${1}' + $Rule.Put + '${2}')
     }
     @{ Text = $Text; Taken = $Count }
 }
 
-# Writes a text without its secrets as a file of the bundle; returns how many it took out.
+# Writes redacted text to a file in the bundle and returns the number of redactions.
 function Export-WithoutSecrets([string] $Text, [string] $Name) {
     $Clean = Get-WithoutSecrets -Text $Text
     [IO.File]::WriteAllText((Join-Path -Path $Folder -ChildPath $Name), $Clean.Text)
     $Clean.Taken
 }
 
-# Why there is no answer: a command that is not on this machine is one thing, a command that failed another.
+# Classifies a failure: command not installed, permission denied, or another error.
 function Get-Outcome([object] $Failure) {
     if ($Failure.Exception -is [Management.Automation.CommandNotFoundException]) { return 'not-here' }
     if ($Failure.Exception -is [UnauthorizedAccessException]) { return 'not-permitted' }
     'failed'
 }
 
-# Part 3. Ask, and write the bundle.
+# Part 3. Run the commands and write the bundle.
 
 $Destination = (Get-Item -LiteralPath $Destination).FullName
 $Invariant = [Globalization.CultureInfo]::InvariantCulture
@@ -215,7 +215,7 @@ if (-not $Here['Exchange'] -and $env:ExchangeInstallPath) {
 }
 foreach ($Product in @($Here.Keys | Sort-Object)) {
     if (-not $Here[$Product] -and -not ($Product -eq 'Exchange' -and $env:ExchangeInstallPath)) {
-        $Entries += Get-Entry -Name "commands/$Product" -How $Product -Outcome 'not-here' -Reason "no $Product here"
+        $Entries += Get-Entry -Name "commands/$Product" -How $Product -Outcome 'not-here' -Reason "$Product not found"
     }
 }
 
@@ -235,11 +235,11 @@ foreach ($Item in $Items) {
     $Name = "commands/$($Item.Name).$Form"
     $How = if ($Item['How']) { $Item['How'] } else { ([string] $Item.Get).Trim() -replace '\s+', ' ' }
     $Watch = [Diagnostics.Stopwatch]::StartNew()
-    Write-Host "asking: $($Item.Name)"
+    Write-Host "collecting: $($Item.Name)"
     $Error.Clear()
     try {
-        # A list is worth having without the one item that could not be read (PowerShell/PowerShell issue 10371): such errors are kept
-        # in $Error and end nothing; those that end the command itself are caught below.
+        # A list is still useful if one item cannot be read (PowerShell/PowerShell issue 10371). Non-terminating errors are recorded
+        # in $Error; terminating errors are caught below.
         $ErrorActionPreference = 'SilentlyContinue'
         $Answer = @(& $Item.Get)
         if ($Item['Keep']) { $Answer = @($Answer | & $Item['Keep']) }
@@ -252,7 +252,7 @@ foreach ($Item in $Items) {
             continue
         }
         if ($Answer.Count -eq 0) {
-            # There is none, which an empty file could not tell from a failure.
+            # Record the empty result explicitly, because an empty file would look like a failure.
             $Answer = @([pscustomobject] @{ PSTypeName = 'Supportable.NoObjects'; Command = $Item.Name })
             $Form = 'xml'
             $Name = "commands/$($Item.Name).xml"
@@ -279,7 +279,7 @@ foreach ($Item in $Items) {
 $Found = @(Get-ChildItem -LiteralPath $Reports -Filter 'Validation Report*' -ErrorAction SilentlyContinue |
     Sort-Object -Property LastWriteTime)
 if ($Found.Count -eq 0) {
-    $Entries += Get-Entry -Name 'files/validation-report' -How 'validation report' -Outcome 'not-here' -Reason 'no validation report here'
+    $Entries += Get-Entry -Name 'files/validation-report' -How 'validation report' -Outcome 'not-here' -Reason 'validation report not found'
 }
 foreach ($Report in @($Found | Where-Object { $_.BaseName -eq $Found[-1].BaseName })) {
     $Name = 'files/' + $Report.Name
@@ -302,19 +302,19 @@ $Manifest = [ordered] @{
 }
 [IO.File]::WriteAllText((Join-Path -Path $Folder -ChildPath 'MANIFEST.json'), (ConvertTo-Json -InputObject $Manifest -Depth 4))
 
-# The zip appears under its name when it is whole.
+# The zip file gets its final name only when it is complete.
 $Zip = $Folder + '.zip'
 Add-Type -AssemblyName System.IO.Compression.FileSystem
 [IO.Compression.ZipFile]::CreateFromDirectory($Folder, $Zip + '.partial', [IO.Compression.CompressionLevel]::Optimal, $true)
 Move-Item -LiteralPath ($Zip + '.partial') -Destination $Zip
 
 Write-Host ''
-Write-Host "bundle: $Zip (the folder beside it holds the same)"
+Write-Host "bundle: $Zip (the folder next to it has the same contents)"
 foreach ($Entry in $Entries) {
-    if ($Entry.reason -like 'no * here') {
+    if ($Entry.outcome -eq 'not-here' -and $Entry.reason -eq "$($Entry.how) not found") {
         Write-Host $Entry.reason
     } elseif ($Entry.reason) {
-        $State = if ($Entry.outcome -eq 'collected') { 'not whole' } else { 'not collected' }
+        $State = if ($Entry.outcome -eq 'collected') { 'incomplete' } else { 'not collected' }
         Write-Host "${State}: $($Entry.how): $($Entry.reason)"
     }
 }

@@ -33,7 +33,7 @@ _BARE = re.compile(
 _TEXT_FACT = re.compile(r'"(ansible_\w{1,60})": "([^"\\\n]{0,300})"')
 _BUILD = re.compile(r"([0-9]{1,2}\.[0-9]{1,2}\.[0-9]{3,6})(?:\.[0-9]{1,8})?")
 # Ansible's names of distributions -> ID of os-release (lib/ansible/module_utils/facts/system/distribution.py).
-_AGAIN = "run `ansible HOST -m setup --tree DIRECTORY` and take the file of the host"
+_AGAIN = "run `ansible HOST -m setup --tree DIRECTORY` and use the host's file"
 _INSTALLATIONS = {"Server": False, "Server Core": True}
 
 
@@ -99,7 +99,7 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     captions = [one for one in (_fact(facts, "ansible_os_name"), _fact(facts, "ansible_distribution")) if one is not None]
     caption = next((one for one in captions if release_in(one.text)), None)
     if caption is not None:
-        source = _source(file, caption, "name of the system")
+        source = _source(file, caption, "operating system name")
         for field, value in (("nodes.os.release", release_in(caption.text)), ("nodes.os.edition", edition_in(caption.text))):
             if value is not None:
                 yield Observation(field=field, value=value, source=source, item=machine, written=caption.text)
@@ -119,7 +119,7 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
             yield Observation(
                 field="nodes.os.service_pack",
                 value=int(pack[1]),
-                source=_source(file, one, "name of the system"),
+                source=_source(file, one, "operating system name"),
                 item=machine,
                 written=one.text,
             )

@@ -167,7 +167,7 @@ def read_clixml(evidence: Evidence) -> tuple[Thing, ...]:
                 raise UnreadableEvidence(
                     f"two objects have the same RefId `{identity[:20]}`",
                     Place(evidence.name, element.line),
-                    "export it again; it may be two files in one",
+                    "export it again; two files may have been concatenated",
                 )
             document.objects[identity] = element
         elif identity is not None and element.tag == "TN":

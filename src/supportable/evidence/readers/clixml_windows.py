@@ -154,7 +154,7 @@ def services(listed: Iterable[Thing]) -> Iterator[Observation]:
                 yield observed("cluster.service", product, status, f"Get-Service {shown}.Status")
         # A list of running services only, or with a service that has no name, does not show that there is none.
         if not known and stopped and "" not in names and len(names) > _FULL_LIST_OVER and names >= _ON_EVERY_WINDOWS:
-            place = f"Get-Service: none of {len(found)} services is a cluster service we recognise"
+            place = f"Get-Service: none of {len(found)} services is a known cluster service"
             yield observed("cluster.service", ABSENT, found[0], place)
 
 

@@ -15,7 +15,7 @@ from supportable.evidence.readers.texts import lines_of, plain
 from supportable.evidence.readers.understood import Line, Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
-_AGAIN = "run `clpstat --long` again and keep its output"
+_AGAIN = "run `clpstat --long` again and save its output"
 _OPENS = re.compile(rb"(?m)^[ \t]{0,12}Cluster : \S{1,80}\s{1,40}<server>")
 _NAME = re.compile(r"Cluster : (\S{1,80})")
 _SERVER = re.compile(r"\*?([\w.-]{1,255}) \.{1,255}: [A-Z].{0,200}")

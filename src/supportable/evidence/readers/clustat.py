@@ -19,7 +19,7 @@ _OPENS = re.compile(rb"(?:^|\n)[ \t]*Member Status: (?:Quorate|Inquorate)\b")
 _NAME = re.compile(r"Cluster Status for (\S{1,80}) @ .{1,60}")
 _QUORUM = re.compile(r"Member Status: (Quorate|Inquorate)\b.*")
 _MEMBER = re.compile(r"(?![0-9]+\s)(\S{1,255})[ \t]+(?:[0-9]{1,5}[ \t]+)?(?:Online|Offline)(?:, (?:Local|rgmanager|Estranged|RG-Master))*")
-_AGAIN = "run `clustat` again and keep its output"
+_AGAIN = "run `clustat` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:

@@ -19,7 +19,7 @@ from supportable.facts.fact import Observation, Source
 _OPENS = re.compile(rb"(?:^|\n)Listing status (?:for all available (?:nodes|resources|resource groups):|for node ')")
 _TITLES = re.compile(r"^Node +Node ID +Status\r?$", re.MULTILINE)
 _NODE = re.compile(r"(\S{1,255})[ \t]+[0-9]{1,5}[ \t]+(?:Up|Down|Paused|Joining|Unavailable)")
-_AGAIN = "run `cluster node` again and keep its output"
+_AGAIN = "run `cluster node` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -33,7 +33,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     lines = numbered(lines_of(evidence, _AGAIN))
     opened = next((number for number, line in lines if line.startswith("Listing status ") or _TITLES.match(line)), 0)
     if not opened:
-        raise UnreadableEvidence("it has no list", Place(evidence.name, 1), _AGAIN)
+        raise UnreadableEvidence("it contains no list", Place(evidence.name, 1), _AGAIN)
     yield Observation("cluster.service", "mscs", Source(evidence.name, opened, "cluster.exe"))
     if "resource" in lines[opened - 1][1]:
         return

@@ -15,7 +15,7 @@ from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import Collected, Source
 
-_HINT = "without its manifest nobody can tell whether a bundle is whole: collect again"
+_HINT = "a bundle cannot be verified without its manifest: collect it again"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -29,9 +29,9 @@ def read(evidence: Evidence) -> Iterator[Collected]:
     try:
         manifest = parse_manifest(evidence.data)
     except json.JSONDecodeError as error:
-        raise UnreadableEvidence("it is not whole", Place(evidence.name, error.lineno), _HINT) from None
+        raise UnreadableEvidence("it is truncated or damaged", Place(evidence.name, error.lineno), _HINT) from None
     except (ValueError, RecursionError) as error:
-        why = "it holds bytes that are not text" if isinstance(error, UnicodeDecodeError) else str(error)
+        why = "it contains binary data" if isinstance(error, UnicodeDecodeError) else str(error)
         raise UnreadableEvidence(why, Place(evidence.name, 1), _HINT) from None
     kept = tuple((one.name, one.sha256) for one in manifest.kept)
     yield Collected(

@@ -20,7 +20,7 @@ _OPENS = re.compile(
     rb"(?:\A|\n)Local node ID [0-9]{1,12}(?:, transport [a-z]{2,10})?\r?\n|(?:\A|\n)(?:LINK|RING) ID 0\b.{0,40}\n\s{0,16}(?:addr|id)\s+="
 )
 _TRANSPORT = re.compile(r"Local node ID [0-9]{1,12}, transport ([a-z]{2,10})")
-_AGAIN = "run `corosync-cfgtool -s` again and keep its output"
+_AGAIN = "run `corosync-cfgtool -s` again and save its output"
 # Its title, and what stands under a link: `addr = 10.0.0.1`, `status:`, `nodeid: 1: connected`, `id = 10.0.0.1`.
 _OTHERS = re.compile(r"Printing (?:ring|link) status\.|Local node ID .*|(?:addr|id|status)\s*(?:=|:).*|node(?:id)?\s*[0-9]{0,12}\s*:.*")
 _LINK = re.compile(r"(?:LINK|RING) ID ([0-9]{1,2})(?:[ \t].{0,40})?")

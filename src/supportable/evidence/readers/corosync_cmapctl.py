@@ -25,7 +25,7 @@ _OPENS = re.compile(
 _NODE = re.compile(r"nodelist\.node\.([0-9]{1,4})\.(name|ring[0-7]_addr)")
 _PROTOCOL = re.compile(r"totem\.interface\.[0-9]{1,3}\.knet_transport")
 
-_AGAIN = "run `corosync-cmapctl` again and keep its output"
+_AGAIN = "run `corosync-cmapctl` again and save its output"
 
 _Keys = dict[str, tuple[str, int]]
 
@@ -44,7 +44,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         if found is not None:
             keys.setdefault(found[1], (found[3].strip(), number))
     first = min((line for _, line in keys.values()), default=1)
-    yield Observation("cluster.stack", "corosync", Source(evidence.name, first, "keys of corosync"))
+    yield Observation("cluster.stack", "corosync", Source(evidence.name, first, "corosync keys"))
     for field, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
         text = plain_words(keys[key][0]) if key in keys else None
         if text is not None and (FIELDS[field].kind == "text" or text in FIELDS[field].values):

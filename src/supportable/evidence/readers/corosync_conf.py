@@ -143,11 +143,11 @@ def _sections(evidence: Evidence) -> _Sections:
     begun_inside = False
     for number, line in enumerate(lines, 1):
         if "\0" in line:
-            raise _unreadable("it holds bytes that are not text", evidence, number)
+            raise _unreadable("it contains binary data", evidence, number)
         if not line or line.startswith("#"):
             continue
         if not said.opened and (around := _STANDS_IN.get(re.split(r"[ \t]*[:{]", line)[0])):
-            said.doubt(f"it begins inside its section `{around}`", number, [around])
+            said.doubt(f"it begins in the middle of the section `{around}`", number, [around])
             said.opened[around], open_sections, begun_inside = number, [(around, number)], True
         if "{" in line:
             section = line.partition("{")[0].strip(_BLANK)
@@ -178,7 +178,7 @@ def _sections(evidence: Evidence) -> _Sections:
             said.doubt("this line is not a section, a closing brace or `key: value`", number, [name for name, _ in open_sections[:1]])
     if open_sections:
         section, number = open_sections[-1]
-        said.doubt(f"its section `{plain_words(section) or '?'}` is not closed", number, [open_sections[0][0]])
+        said.doubt(f"the section `{plain_words(section) or '?'}` is not closed", number, [open_sections[0][0]])
     return said
 
 

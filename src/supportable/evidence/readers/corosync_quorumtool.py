@@ -20,7 +20,7 @@ _OPENS = re.compile(rb"(?:^|\n)(?:(?:Q|Voteq)uorum information\r?\n[-~]{5,80}\r?
 _SECTIONS = ("Quorum information", "Votequorum information", "Membership information", "Cluster information")
 _OF_THE_CLUSTER = {"Name": "cluster.name", "Transport": "cluster.transport"}
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,40}): +(.{1,200})")
-_AGAIN = "run `corosync-quorumtool -s` again and keep its output"
+_AGAIN = "run `corosync-quorumtool -s` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -42,7 +42,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         if pair is not None and section in _SECTIONS:
             yield from _said(section, pair[1], pair[2].strip(), Source(evidence.name, number, pair[1]))
     if strange:
-        raise UnreadableEvidence("it has a section of another name, which was not read", Place(evidence.name, strange), _AGAIN)
+        raise UnreadableEvidence("it has an unrecognised section, which was not read", Place(evidence.name, strange), _AGAIN)
 
 
 def _said(section: str, title: str, told: str, source: Source) -> Iterator[Observation]:

@@ -41,7 +41,7 @@ _PROPERTIES = re.compile(r'property (?:\$id=)?"?[\w.-]{1,120}"?:?(?: +[\w-]{1,80
 _SET = re.compile(r'([a-z][a-z0-9_-]{1,80})=(?:"([^"]{0,300})"|(\S{0,300}))')
 # Larger ones are addresses, in any order.
 _COUNTED = 1000
-_AGAIN = "run `crm configure show` again and keep its output"
+_AGAIN = "run `crm configure show` again and save its output"
 
 
 class _Definition(NamedTuple):
@@ -103,7 +103,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         ends = not definitions[-1].text.startswith("node ")
         yield from nodes_named(names, Source(file, listed, "node"), whole=whole and all_nodes and ends and _from_the_first(members))
     if broken is not None:
-        raise UnreadableEvidence("it breaks off inside a definition", Place(file, len(lines_of(evidence, _AGAIN))), _AGAIN)
+        raise UnreadableEvidence("it ends in the middle of a definition", Place(file, len(lines_of(evidence, _AGAIN))), _AGAIN)
     understanding.settle()
 
 

@@ -44,9 +44,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     lines = evidence.data.decode("utf-8", "replace").split("\n")
     for number, line in enumerate(lines, 1):
         if "\0" in line:
-            raise UnreadableEvidence(
-                "it holds bytes that are not text", Place(evidence.name, number), "collect the file again; it may be damaged"
-            )
+            raise UnreadableEvidence("it contains binary data", Place(evidence.name, number), "collect the file again; it may be damaged")
     if _SYSINFO.search(evidence.head):
         yield from _machine(lines, evidence.name)
     else:
@@ -71,7 +69,7 @@ def _machine(lines: list[str], file: str) -> Iterator[Observation | Unrecognised
             found = ARCHITECTURES[words.removeprefix("Architecture: ")]
             yield _of_machine("nodes.os.architecture", found, Source(file, number, "Architecture"))
     if not whole:
-        raise UnreadableEvidence("it breaks off before its list of packages", Place(file, len(lines)), "make the report again")
+        raise UnreadableEvidence("it ends before the list of packages", Place(file, len(lines)), "create the report again")
 
 
 def _of_machine(name: str, found: Value, source: Source) -> Observation:

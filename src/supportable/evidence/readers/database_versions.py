@@ -77,14 +77,14 @@ def _oracle_patch(found: re.Match[str], source: Source) -> Iterator[Observation]
 
 # A word that the text must have, the form, what it is called, and its facts.
 _LINES: tuple[tuple[str, str, str, _Facts], ...] = (
-    ("-MariaDB", rf"(?:{_CELL}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "version of the server", _product("mariadb")),
-    ("MySQL ", rf"{_OF_MYSQL}MySQL (?:Community|Enterprise) Server", "version of the server", _product("mysql")),
+    ("-MariaDB", rf"(?:{_CELL}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "server version", _product("mariadb")),
+    ("MySQL ", rf"{_OF_MYSQL}MySQL (?:Community|Enterprise) Server", "server version", _product("mysql")),
     ("MySQL ", _MYSQL_VARIABLES, "SHOW VARIABLES", _product("mysql")),
-    ("Percona ", rf"(?:{_OF_MYSQL}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "version of the server", _percona),
+    ("Percona ", rf"(?:{_OF_MYSQL}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "server version", _percona),
     ("PostgreSQL ", _POSTGRESQL, "version()", _product("postgresql")),
     ("(PostgreSQL)", rf"\b(?:postgres|postmaster|pg_ctl) \(PostgreSQL\) {_TWO}", "postgres --version", _product("postgresql")),
-    ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_TWO}", "greeting of psql", _product("postgresql")),
-    ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "greeting of psql", _product("postgresql")),
+    ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_TWO}", "psql banner", _product("postgresql")),
+    ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "psql banner", _product("postgresql")),
     ("Database ", _ORACLE, "v$version", _oracle),
     (";Database ", _ORACLE_PATCH, "opatch lspatches", _oracle_patch),
     ("HDB version info", _HANA, "HDB version", _product("sap-hana")),
@@ -113,7 +113,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the lines say of each server."""
-    yield from server_facts(servers_in(lines_of(evidence, "run the command again and keep its output"), evidence.name))
+    yield from server_facts(servers_in(lines_of(evidence, "run the command again and save its output"), evidence.name))
 
 
 READER = Reader(

@@ -13,6 +13,7 @@ from functools import lru_cache
 
 from supportable.errors import DeploymentFileError, Place, Problem, nearest
 from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.top_keys import top_key_test
 from supportable.evidence.readers.written_facts import Line, WrittenFacts
 from supportable.facts.fact import ABSENT, Listed, Observation, Source, Value, Words
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, USES, Field, topic_called
@@ -20,9 +21,7 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _GROUPS = {name.rpartition(".")[0] for name in FIELDS} | {name.partition(".")[0] for name in FIELDS}
-_TOP = "|".join(sorted({name.partition(".")[0] for name in FIELDS} | {"deployment", "uses"}))
-# In YAML any key at the margin, in JSON the first key: other formats use the same words further in.
-_TOP_KEY = re.compile(rf"""(?m)\A\s*\{{\s*["'](?:{_TOP})["']\s*:|^["']?(?:{_TOP})["']?\s*:(?:\s|$)""".encode())
+_has_top_key = top_key_test({name.partition(".")[0] for name in FIELDS} | {"deployment", "uses"})
 _YEAR = re.compile(r"(?:19|20)[0-9]{2}(?:[ -]?[Rr]2)?$")
 _SYSTEMS = ("nodes.os", "cluster.witness.os")
 _MAIN_FIELD = {
@@ -36,8 +35,7 @@ _TOPICS_HINT = "All topics: `supportable facts --topics`"
 
 def recognises(evidence: Evidence) -> bool:
     """Text with at least one top-level key of a deployment file."""
-    head = evidence.head.removeprefix(b"\xef\xbb\xbf")
-    return b"\0" not in head and not head.lstrip().startswith(b"<") and _TOP_KEY.search(head) is not None
+    return _has_top_key(evidence.head)
 
 
 def read(evidence: Evidence) -> list[Observation | Listed | Words]:
@@ -46,7 +44,7 @@ def read(evidence: Evidence) -> list[Observation | Listed | Words]:
     problems = list(found)
     observations: list[Observation | Listed | Words] = []
     if tree is not None and not isinstance(tree, Table):
-        problems.append(Problem("a deployment file is a mapping", tree.place, "start with `deployment: NAME`"))
+        problems.append(Problem("a deployment file must be a mapping", tree.place, "start with `deployment: NAME`"))
     elif tree is not None:
         observations = list(observe(tree, problems))
     if problems:
@@ -88,7 +86,7 @@ class _File:
         for key, node in tree.pairs:
             if key.text == "deployment":
                 if not _is_null(node) and (not isinstance(node, Scalar) or not node.text):
-                    self.say("`deployment` is a name", node.place, "write `deployment: NAME`")
+                    self.say("`deployment` must be a name", node.place, "write `deployment: NAME`")
                 continue
             name = _full_name("", key.text) if key.text != "uses" else None
             if key.text == "uses":
@@ -103,7 +101,7 @@ class _File:
         """Read `uses`: a list of topics, some of them with a value, or a mapping of topics to their values."""
         for item in node.items if isinstance(node, Items) else [node]:
             if isinstance(item, Items):
-                self.say("`uses` is a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
+                self.say("`uses` must be a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
             elif isinstance(item, Table):
                 for key, value in item.pairs:
                     self._topic(key, value)
@@ -116,7 +114,7 @@ class _File:
             known = [topic.removeprefix(USES) for topic in TOPICS]
             self.say(f"unknown topic `{key.text}`", key.place, _nearest(key.text.lower(), known, _TOPICS_HINT))
         elif value is None and TOPICS[name].kind != "boolean":
-            self.say(f"the topic `{key.text}` has a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
+            self.say(f"the topic `{key.text}` needs a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
         else:
             self._field(TOPICS[name], value or Scalar("true", key.place), None, key)
 
@@ -130,8 +128,8 @@ class _File:
         if name is None:
             self._unknown(key, node, prefix)
         elif field is not None and item is None and field.listing is not None and name == prefix + key.text:
-            hint = f"write it below an item: `{field.listing}:` and `- {{{name.partition('.')[2]}: ...}}`"
-            self.say(f"`{name}` belongs to each of the {field.listing}", key.place, hint)
+            hint = f"write it under an item: `{field.listing}:` and `- {{{name.partition('.')[2]}: ...}}`"
+            self.say(f"`{name}` must be set on an item of `{field.listing}`", key.place, hint)
         elif field is not None:
             self._field(field, node, item, beside)
         elif not _is_null(node):
@@ -147,14 +145,14 @@ class _File:
             candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment", "uses"))})
             self.say(f"unknown field `{full}`", key.place, _nearest_field(key.text, candidates, prefix))
         elif not _is_null(node):
-            self.facts.add(Words(words=full, text=f"no such key; did you mean {right}", fields=(), source=_source(key.place, full)))
+            self.facts.add(Words(words=full, text=f"unknown key; did you mean {right}", fields=(), source=_source(key.place, full)))
 
     def _field(self, field: Field, node: Node, item: str | None, beside: Node) -> None:
         name = field.name
         if _is_null(node):
             return
         if not isinstance(node, Scalar):
-            self.say(f"`{name}` takes one value", node.place, field.meaning)
+            self.say(f"`{name}` takes a single value", node.place, field.meaning)
             return
         known: dict[str, Value] = {}
         if name in ("workload.release", "workload.version") and _YEAR.match(node.text):
@@ -189,7 +187,7 @@ class _File:
             for key, child in _joined_release(name, node):
                 self._entry(key, child, name + ".", item, beside=node)
         else:
-            self.say(f"`{name}` is a group of fields", node.place, f"write its fields below it, or `{name}: none`")
+            self.say(f"`{name}` must be a group of fields", node.place, f"write its fields under it, or `{name}: none`")
 
     def _listing(self, listing: str, node: Node) -> None:
         if _is_null(node):
@@ -202,7 +200,9 @@ class _File:
             if unknown or not isinstance(found, Items) or not isinstance(partial, Scalar) or partial.text not in ("true", "false"):
                 where = (unknown[0] if unknown else node).place
                 self.say(
-                    f"`{listing}` is a list, or `partial: true` with `items:`", where, f"write `{listing}:` and one `- name: ...` an item"
+                    f"`{listing}` must be a list, or `partial: true` with `items:`",
+                    where,
+                    f"write `{listing}:` with one `- name: ...` per item",
                 )
                 return
             complete, items = partial.text == "false", found
@@ -217,8 +217,8 @@ class _File:
                 self.facts.add(Listed(listing, every, _source(items.place, listing)))
             return
         if not isinstance(items, Items):
-            hint = f"write `{listing}:` and one `- name: ...` an item, or `{listing}: none`"
-            self.say(f"`{listing}` is a list", node.place, hint)
+            hint = f"write `{listing}:` with one `- name: ...` per item, or `{listing}: none`"
+            self.say(f"`{listing}` must be a list", node.place, hint)
             return
         names: dict[str, Place] = {}
         for number, entry in enumerate(items.items, 1):
@@ -229,18 +229,18 @@ class _File:
 
     def _item(self, listing: str, number: int, entry: Node, names: dict[str, Place]) -> None:
         if not isinstance(entry, Table) and not (isinstance(entry, Scalar) and entry.text.strip() and listing == "nodes"):
-            self.say(f"an item of `{listing}` is a group of fields", entry.place, "write `- name: ...`")
+            self.say(f"an item of `{listing}` must be a group of fields", entry.place, "write `- name: ...`")
             return
         name = _name(listing, number, entry)
         if name.casefold() in names:
-            self.say(f"`{name}` stands twice in `{listing}`", entry.place, f"it stands first at line {names[name.casefold()].line}")
+            self.say(f"`{name}` appears twice in `{listing}`", entry.place, f"it first appears on line {names[name.casefold()].line}")
         names.setdefault(name.casefold(), entry.place)
         # An item is there even when nothing else is written of it.
         self.facts.add(Observation(field=listing, value=name, source=_source(entry.place, listing), item=name))
         for key, child in entry.pairs if isinstance(entry, Table) else ():
             if key.text == "name":
                 if not _is_null(child) and (not isinstance(child, Scalar) or not child.text):
-                    self.say("`name` is a word", child.place, "write `name: ...`")
+                    self.say("`name` must be a non-empty string", child.place, "write `name: ...`")
             else:
                 self._entry(key, child, listing + ".", name, beside=entry)
 
@@ -300,7 +300,7 @@ def _nearest_field(key: str, candidates: list[str], prefix: str) -> str:
     from supportable.evidence.names.keys import field_meant
 
     if not prefix and key.casefold() == "name":
-        return "a deployment is named with `deployment: NAME`"
+        return "to name the deployment, write `deployment: NAME`"
     meant = None if nearest(key, candidates) else field_meant(prefix, key)
     return f"did you mean `{meant}`? {_FIELDS_HINT}" if meant else _nearest(key, candidates, _FIELDS_HINT, prefix)
 

@@ -78,7 +78,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     runs = _runs(_lines(evidence))
     if not any(run.version for run in runs):
         raise UnreadableEvidence(
-            "it names no setup version",
+            "it contains no Setup version",
             Place(evidence.name, 1),
             "collect `C:\\ExchangeSetupLogs\\ExchangeSetup.log` again; it may be truncated",
         )
@@ -115,9 +115,7 @@ def _lines(evidence: Evidence) -> list[str]:
     lines = text.split("\n")
     for number, line in enumerate(lines, 1):
         if "\0" in line:
-            raise UnreadableEvidence(
-                "it holds bytes that are not text", Place(evidence.name, number), "collect the file again; it may be damaged"
-            )
+            raise UnreadableEvidence("it contains binary data", Place(evidence.name, number), "collect the file again; it may be damaged")
     return lines
 
 
@@ -166,7 +164,7 @@ def _sayings(run: _Run) -> Iterator[tuple[str, _Setting]]:
         return
     yield from _system(run)
     if run.roles is not None and "UnifiedMessagingRole" in run.roles[0]:
-        yield "nodes.unified_messaging", _Setting(True, run.roles[1], "roles that are installed")
+        yield "nodes.unified_messaging", _Setting(True, run.roles[1], "installed roles")
     role, line = run.settings.get("DomainRole", ("", 0))
     if role in map(str, DOMAIN_ROLES):
         yield "nodes.domain_role", _Setting(DOMAIN_ROLES[int(role)], line, "[Setting:DomainRole]")

@@ -47,7 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     servers = [one for one in root.children if one.tag == "server"]
     shown = cluster if cluster is not None else next(iter(servers), None)
     if shown is None:
-        raise UnreadableEvidence("it names no cluster and no server", Place(evidence.name, root.line), "collect `clp.conf` again")
+        raise UnreadableEvidence("it defines no cluster or server", Place(evidence.name, root.line), "collect `clp.conf` again")
     yield Observation("cluster.service", "expresscluster", Source(evidence.name, shown.line, shown.tag))
     written = cluster.child("name") if cluster is not None else None
     name = plain_words(written.text) if written is not None else None
@@ -64,7 +64,7 @@ def _in_utf8(evidence: Evidence) -> Evidence:
     name = declared[1].decode("ascii") if declared else "utf-8"
     codec = _CODECS.get(name.lower())
     if codec is None:
-        raise UnreadableEvidence(f"its encoding `{name}` is not read", Place(evidence.name, 1), "save the file as UTF-8")
+        raise UnreadableEvidence(f"its encoding `{name}` is not supported", Place(evidence.name, 1), "save the file as UTF-8")
     if _WORD_IN_UTF_8.search(data) and data.decode("utf-8", "replace").encode() == data:
         # Who pastes a text changes its encoding, and not what it declares.
         codec = "utf-8"
@@ -73,10 +73,14 @@ def _in_utf8(evidence: Evidence) -> Evidence:
     except UnicodeDecodeError as error:
         line = data.count(b"\n", 0, error.start) + 1
         raise UnreadableEvidence(
-            f"it is not the `{name}` text that it says it is", Place(evidence.name, line), "collect the file again; it may be damaged"
+            f"it declares the encoding `{name}` but is not valid in it",
+            Place(evidence.name, line),
+            "collect the file again; it may be damaged",
         ) from None
     except UnicodeEncodeError:
-        raise UnreadableEvidence(f"it is not the `{name}` text that it says it is", Place(evidence.name), "save it as UTF-8") from None
+        raise UnreadableEvidence(
+            f"it declares the encoding `{name}` but is not valid in it", Place(evidence.name), "save it as UTF-8"
+        ) from None
 
 
 READER = Reader(name="expresscluster-clp-conf", reads="the configuration of EXPRESSCLUSTER (`clp.conf`)", recognises=recognises, read=read)

@@ -34,8 +34,8 @@ def counted(agents: list[str | None]) -> tuple[int, str]:
     """Return how many devices count, and what to say of those that do not.
 
     >>> counted(["fence_xvm", "null", "null"])
-    (1, ', without 2 that only serve tests')
+    (1, ', excluding 2 for testing only')
     """
     count = sum(map(fences, agents))
     others = len(agents) - count
-    return count, f", without {others} that only serve{'s' * (others == 1)} tests" if others else ""
+    return count, f", excluding {others} for testing only" if others else ""

@@ -118,7 +118,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the cluster that the server's sections configure; of an option that is set twice the last value counts."""
     row: Row = {}
     for_server = True
-    for number, line in enumerate(lines_of(evidence, "give the file as the server has it"), 1):
+    for number, line in enumerate(lines_of(evidence, "copy the file from the server again"), 1):
         if line.lstrip().startswith("["):
             for_server = _SERVER_SECTION.match(line.strip().lower()) is not None
         elif for_server and (setting := _SETTING.fullmatch(" ".join(line[:5000].split()))):

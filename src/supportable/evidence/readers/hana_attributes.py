@@ -21,7 +21,7 @@ _STATE = r"PROMOTED|DEMOTED|UNDEFINED|WAITING\w{0,20}"
 _HOST = re.compile(rf"(?!(?:{_STATE}|[0-9]+) )([\w.-]{{1,255}}) (?:({_STATE})|(?:[0-9]{{1,12}} )?(?:online|offline))(?: |$)")
 _VERSION = re.compile(r"(?<!\S)[0-9]\.[0-9]{2}\.[0-9]{3}\.[0-9]{2}(?:\.[0-9]{1,12})?(?!\S)")
 _WORKER = re.compile(r"\bslave:\w{0,10}:(?:worker|standby):")
-_AGAIN = "run `SAPHanaSR-showAttr` again and keep its output"
+_AGAIN = "run `SAPHanaSR-showAttr` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:

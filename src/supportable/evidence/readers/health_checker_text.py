@@ -30,7 +30,7 @@ _TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
     "HyperV": (("nodes.virtual", True), ("nodes.hypervisor", "hyper-v")),
     "AmazonEC2": (("nodes.cloud", "aws"),),
 }
-_AGAIN = "take the .xml that the Health Checker wrote beside it"
+_AGAIN = "use the .xml file that the Health Checker wrote to the same folder"
 
 
 def recognises(evidence: Evidence) -> bool:

@@ -32,7 +32,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield what the lines say of the machine that they name."""
     said: dict[str, Told] = {}
-    for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and keep its output"), _BEGINS):
+    for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _BEGINS):
         found = _PAIR.fullmatch(line)
         if found is not None:
             said.setdefault(found[1], Told(found[2].strip(), Source(evidence.name, number, found[1])))

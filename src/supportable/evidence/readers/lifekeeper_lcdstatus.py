@@ -20,7 +20,7 @@ _SHORT = re.compile(rb"(?:\A|\n)(?:LOCAL|BACKUP)[ \t]{1,80}TAG[ \t]{1,80}ID[ \t]
 _DETAILED = re.compile(rb"(?:\A|\n)(?:The following LifeKeeper machines are known:|ROOT OF RESOURCE HIERARCHY)")
 _KNOWN = "The following LifeKeeper machines are known:"
 _AFTER = re.compile(r"The following LifeKeeper .{1,80}|[A-Z][A-Za-z ]{3,60}")
-_AGAIN = "run `lcdstatus` again and keep its output"
+_AGAIN = "run `lcdstatus` again and save its output"
 # A communication path of the short forms: the machine at its other end, its kind, addresses or device, state and priority.
 _PATH = re.compile(r"([\w.-]{1,255})\s{1,80}(?:TCP|TTY|DISK)\s{1,80}\S{1,200}\s{1,80}(?:ALIVE|DEAD)(?:\s{1,80}\S{1,4})?")
 _MACHINE = re.compile(r'machine=(\S{1,255}) state="?([A-Z]{2,20})"?')
@@ -58,7 +58,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
             break
         if found is not None:
             names.append(machine_name(found[1]))
-    yield from nodes_named(names, Source(evidence.name, opened, "machines that are known"), whole=whole)
+    yield from nodes_named(names, Source(evidence.name, opened, "known machines"), whole=whole)
     understanding.settle()
 
 

@@ -23,13 +23,13 @@ _CLIENT = re.compile(rb"\A\s{0,20}(?:psql \(PostgreSQL\) |SQL\*Plus: Release )")
 _KNOWN = (
     (
         _CLIENT,
-        "it tells the version of a client, and the server may have another: give the result of `SELECT version()` (PostgreSQL) or"
+        "it shows the client version, which can differ from the server's: provide the result of `SELECT version()` (PostgreSQL) or"
         " `SELECT * FROM v$version` (Oracle)",
     ),
     (
         _CLUSTER_LOG,
-        "a log of Windows' cluster service tells what happened, not what is: run `Get-ClusterNode | Export-Clixml nodes.xml` and"
-        " `Get-ClusterQuorum | Export-Clixml quorum.xml` on a node, and give those",
+        "a Windows cluster log records events, not the configuration: run `Get-ClusterNode | Export-Clixml nodes.xml` and"
+        " `Get-ClusterQuorum | Export-Clixml quorum.xml` on a node, and provide those files",
     ),
 )
 """What people keep and no reader takes -> why, and what to give instead."""
@@ -39,8 +39,8 @@ def not_evidence(evidence: Evidence) -> str | None:
     """Return why this file is no evidence, `None` for one that is not known either.
 
     >>> not_evidence(Evidence("a.md", b"---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
-    "it tells dates of a product's releases and nothing of a machine"
+    "it contains product life-cycle dates, not evidence"
     """
     if any(one.search(evidence.head) for one in _DATES):
-        return "it tells dates of a product's releases and nothing of a machine: `supportable policy import-dates` reads it"
+        return "it contains product life-cycle dates, not evidence: import it with `supportable policy import-dates`"
     return next((told for form, told in _KNOWN if form.search(evidence.head)), None)

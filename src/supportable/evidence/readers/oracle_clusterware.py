@@ -26,7 +26,7 @@ _NODE = (
 _TELLING_NODE = re.compile(rf"{_NODE} (?:Unpinned|Pinned)")
 _ANY_NODE = re.compile(rf"{_NODE}(?: Unpinned| Pinned)?")
 _COMMAND = re.compile(r"olsnodes((?:[_ -]{1,2}[a-z])*)(?:\.txt|\.out)?")
-_AGAIN = "run `olsnodes -s -t` again and keep its output"
+_AGAIN = "run `olsnodes -s -t` again and save its output"
 
 
 def _options(evidence: Evidence) -> str | None:

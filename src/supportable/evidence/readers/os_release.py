@@ -46,12 +46,12 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
         yield Observation("nodes.os.edition", "for-sap", Source(evidence.name, said["VARIANT_ID"][1], "VARIANT_ID"), THIS_MACHINE)
     if not release:
         system = f"{identity[0]} {version[0]}".strip() or said.get("PRETTY_NAME", ("", 0))[0]
-        told = "ID and VERSION_ID say nothing"
+        told = "ID and VERSION_ID are missing or empty"
         if system:
             other = other_system(system, Source(evidence.name, identity[1] or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
             told = other.reason
             yield other
-        hint = "name the release in a deployment file, if it counts as one of `supportable facts --fields`"
+        hint = "if it is equivalent to a release in `supportable facts --fields`, set that release in a deployment file"
         raise UnreadableEvidence(told, Place(evidence.name, identity[1] or 1), hint)
 
 

@@ -13,7 +13,7 @@ _RELEASE = "nodes.os.release"
 def other_system(words: str, source: Source, *, machine: str) -> Unrecognised:
     """Return that the release is unknown, since the machine runs this."""
     shown = plain_words(words)
-    reason = f"{f'`{shown}`' if shown else 'its system'} is none of the releases that policies name"
+    reason = f"{f'`{shown}`' if shown else 'its operating system'} is not a release that any known policy mentions"
     return Unrecognised(field=_RELEASE, reason=reason, source=source, item=machine)
 
 

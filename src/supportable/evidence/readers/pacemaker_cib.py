@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if fault is not None and not any(next(cib.all(tag), None) for tag in ("nvpair", "node", "primitive")):
         # It ends before its first entry: that it is damaged is all there is to say.
         raise fault
-    understanding = Understanding(evidence.name, "run `cibadmin --query` again and keep all its output")
+    understanding = Understanding(evidence.name, "run `cibadmin --query` again and save its complete output")
 
     def whole(section: Element) -> bool:
         return section not in unclosed and understanding.of(_words_in(section))

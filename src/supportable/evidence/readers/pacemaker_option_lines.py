@@ -25,7 +25,7 @@ _ATTRIBUTE = re.compile(rf"scope=crm_config\s+name=({_NAMES}) value=(\S{{1,200}}
 _MOST_LINES = 40
 """Who cuts out lines cuts out few; a longer text is something of its own."""
 _FORMS = (_OPTION, _PAIR, _ATTRIBUTE)
-_AGAIN = "run `pcs property config` or `crm configure show` and keep the whole output"
+_AGAIN = "run `pcs property config` or `crm configure show` and save the complete output"
 
 
 def recognises(evidence: Evidence) -> bool:

@@ -90,5 +90,5 @@ def watchdog(given: Given, listed: Source, *, whole: bool) -> Iterator[Observati
             yield Observation("cluster.watchdog_fencing", int(seconds[0]) != 0, source)
     version = value("cluster.version", given.get("dc-version", ("", None))[0])
     if whole and not timeouts and re.match(r"[2-9]\.", str(version)):
-        place = f"no {WATCHDOG_TIMEOUTS[0]}, which Pacemaker {version} takes for 0"
+        place = f"no {WATCHDOG_TIMEOUTS[0]}, which Pacemaker {version} treats as 0"
         yield Observation("cluster.watchdog_fencing", False, listed._replace(place=place))

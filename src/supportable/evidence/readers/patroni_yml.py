@@ -30,7 +30,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what is configured."""
-    yield from patroni(Source(evidence.name, 1, "configuration of Patroni"))
+    yield from patroni(Source(evidence.name, 1, "Patroni configuration"))
     for number, line in enumerate(lines_of(evidence, "collect `patroni.yml` again"), 1):
         if (setting := _SETTING.fullmatch(line)) is None:
             continue

@@ -18,7 +18,7 @@ from supportable.evidence.readers.texts import lines_of, plain
 from supportable.evidence.readers.understood import Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
-_AGAIN = "run `patronictl list` again and keep its output"
+_AGAIN = "run `patronictl list` again and save its output"
 _COLUMNS = {"Member", "Host", "Role", "State"}
 _JSON = re.compile(rb'\A\s{0,80}\[\s{0,80}\{(?=[^{}]{0,600}"Cluster":)(?=[^{}]{0,600}"Member":)(?=[^{}]{0,600}"Host":)')
 _TITLE = re.compile(r"\+ (?:Citus c|C)luster: (\S{1,120}) [(-].{0,400}\+")
@@ -44,7 +44,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from _members(_parsed(lines, file), Source(file, 1, "patronictl list"), whole=True)
         return
     for number, line in enumerate(lines, 1):
-        source = Source(file, number, "version of Patroni")
+        source = Source(file, number, "Patroni version")
         if version := _VERSION.fullmatch(line):
             yield from shown_by_package("patroni", version[1], source)
         elif (member := _OF_MEMBER.fullmatch(line)) and (name := machine_name(member[1])):
@@ -99,7 +99,7 @@ def _parsed(lines: list[str], file: str) -> list[_Member]:
     try:
         return [member for member in json.loads("\n".join(lines)) if isinstance(member, dict)]
     except (ValueError, TypeError, RecursionError) as error:
-        raise UnreadableEvidence("its JSON is damaged or cut short", Place(file, 1), _AGAIN) from error
+        raise UnreadableEvidence("its JSON is damaged or truncated", Place(file, 1), _AGAIN) from error
 
 
 def _members(members: list[_Member], source: Source, *, whole: bool) -> Iterator[Found]:

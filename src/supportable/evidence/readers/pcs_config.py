@@ -24,7 +24,7 @@ from supportable.evidence.readers.texts import lines_of, plain
 from supportable.evidence.readers.understood import Line, Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
-_AGAIN = "run `pcs config` again and keep its output"
+_AGAIN = "run `pcs config` again and save its output"
 _OPENS = re.compile(rb"(?:^|\n)(?:Corosync Nodes|Pacemaker Nodes|Cluster Properties): ?[\w-]{0,100}\r?\n")
 # All sections of `pcs config` from 0.9 to 0.12: other lines look the same where a text has lost its indentation (`Attributes:`).
 _HEADING = re.compile(

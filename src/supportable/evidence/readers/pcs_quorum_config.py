@@ -15,7 +15,7 @@ from supportable.evidence.readers.texts import lines_of, plain
 from supportable.evidence.readers.understood import Line, Understanding, numbered
 from supportable.facts.fact import ABSENT, Observation, Source
 
-_AGAIN = "run `pcs quorum config` again and keep its output"
+_AGAIN = "run `pcs quorum config` again and save its output"
 # The options of votequorum(5) that pcs shows, or the model of a device.
 _OPENS = re.compile(
     rb"\A\s{0,80}(?:(?:Options:\r?\n\s{0,80})?(?:auto_tie_breaker|last_man_standing(?:_window)?|wait_for_all): "

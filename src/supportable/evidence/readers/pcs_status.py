@@ -20,7 +20,7 @@ from supportable.evidence.readers.understood import Line, Understanding, nodes_n
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.patterns import lazy_pattern
 
-_AGAIN = "run `pcs status` again and keep its output"
+_AGAIN = "run `pcs status` again and save its output"
 _SECTION = lazy_pattern(rb"(?:^|\n)(?:PCSD|Daemon) Status:\r?\n")
 _OPENS = lazy_pattern(rb"\ACluster name: [^\n]{0,300}\n(?:[^\n]{0,300}\n){0,8}?(?:Stack: |Cluster Summary:|Last updated: |WARNINGS?:)")
 _RESOURCES = lazy_pattern(r"Full list of resources:", re.IGNORECASE)
@@ -72,7 +72,7 @@ def _fencing(lines: list[str], file: str, understanding: Understanding) -> Itera
     shown = any("(stonith:" in line for line in lines)
     for number, line in enumerate(lines, 1):
         if not shown and _WITHOUT.search(line):
-            yield Observation("cluster.fencing_devices", 0, Source(file, number, "warning of pcs"))
+            yield Observation("cluster.fencing_devices", 0, Source(file, number, "pcs warning"))
             return
     opened = next((number for number, line in enumerate(lines, 1) if _RESOURCES.fullmatch(line.strip())), None)
     if opened is None:

@@ -16,7 +16,7 @@ from supportable.evidence.readers.texts import lines_of, plain
 from supportable.evidence.readers.understood import Understanding, numbered
 from supportable.facts.fact import Observation, Source
 
-_AGAIN = "run `pcs stonith config` again and keep its output"
+_AGAIN = "run `pcs stonith config` again and save its output"
 _STATUS = re.compile(r"(?:\* )?\S{1,200}[ \t]{1,80}\(stonith:([\w/-]{1,80})\):?.*")
 _NONE = re.compile(r"NO stonith devices configured")
 _LEVEL = re.compile(r"Fencing Levels:|(?:Target|Node)(?: \(\w{1,20}\))?: .*|Level [0-9]{1,2}\b.*")

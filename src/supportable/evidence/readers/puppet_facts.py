@@ -42,7 +42,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what the facts say; raise `UnreadableEvidence` when it is not JSON."""
-    return said_by(evidence, _document, again="run `facter --json` again and keep its output")
+    return said_by(evidence, _document, again="run `facter --json` again and save its output")
 
 
 def _document(tree: Node, file: str) -> Iterator[Observation | Unrecognised]:

@@ -37,7 +37,7 @@ _COLUMNS = Columns({title: re.compile(form) for title, form in _FORMS.items()}, 
 _NO_STANDBY = re.compile(r"pg_(?:basebackup|receive|recvlogical)|barman|debezium|(?:.*_|my)?sub(?:scription)?(?:[_0-9]|$)", re.IGNORECASE)
 _OF_REPLICATION = {"sentlsn", "replaylsn", "latestendlsn", "clientaddr", "senderhost"}
 _LISTING = frozenset(("replicaservername", "membertypedesc", "nodeincomingaddress"))
-_AGAIN = "run the query again and keep its output"
+_AGAIN = "run the query again and save its output"
 _HEAD = 500
 _LONGEST = 20_000
 """The lines that are searched for results; what follows is a log or a dump."""

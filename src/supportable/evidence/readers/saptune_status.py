@@ -26,7 +26,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what it says of virtualisation; raise `UnreadableEvidence` when it is not JSON."""
-    tree = read_json(evidence, "run `saptune --format json status` again and keep its output")
+    tree = read_json(evidence, "run `saptune --format json status` again and save its output")
     told = scalar(tree, "result", "virtualization")
     if told is not None:
         yield from observed_by_name(

@@ -26,7 +26,7 @@ _ROW = re.compile(r"(\S{1,255})[ \t]+(up|down|starting|unknown)(?:[ \t]+(\w{1,40
 _PAIR = re.compile(r"(?:[\w.-]{1,60}:[^|=]{1,255}\|)*[\w.-]{1,60}=.{0,300}")
 _ROWS = re.compile(r"UNOWNED_PACKAGES|[\w/]\S*(?:[ \t]+\S+){1,7}|[A-Z][\w ]{2,60}:")
 _MAY_RUN_ON = re.compile(r"(?:Primary|Alternate)\s+\w+\s+(?:en|dis)abled\s+([\w.-]{1,255})|package:[^|]{1,255}\|node:([\w.-]{1,255})\|")
-_LATEST = "run `cmviewcl -v -f line` again and keep its output"
+_LATEST = "run `cmviewcl -v -f line` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:

@@ -44,7 +44,7 @@ _CLUSTER_NODE = re.compile(r"Local Windows Server Failover Clustering node (?:st
 _UPDATES = {"SP": "workload.service_pack", "CU": "workload.cumulative_update"}
 _LOG_START = 200_000
 """The characters after a version in which a log tells about its machine."""
-_AGAIN = "run `SELECT @@VERSION` again and keep its output"
+_AGAIN = "run `SELECT @@VERSION` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:

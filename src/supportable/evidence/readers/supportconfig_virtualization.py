@@ -27,7 +27,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the section says."""
-    lines = unbroken(lines_of(evidence, "make the supportconfig again"), _PAIR)
+    lines = unbroken(lines_of(evidence, "run supportconfig again"), _PAIR)
     said = {pair[1]: Told(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))}
     found = list(machine_kind(said["Manufacturer"], said.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in said else []
     identity, hypervisor = said.get("Identity"), said.get("Hypervisor")

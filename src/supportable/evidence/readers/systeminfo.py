@@ -50,7 +50,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield what the lines say of the machine that they name."""
-    lines = _rejoined(lines_of(evidence, "run `systeminfo` again and keep its output"))
+    lines = _rejoined(lines_of(evidence, "run `systeminfo` again and save its output"))
     said = _titled(lines, evidence.name) if _OPENS.search(plain(evidence.head)) else _translated(lines, evidence.name)
     name = said.get("Host Name")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
@@ -109,7 +109,7 @@ def _system(said: dict[str, Told], machine: str) -> Iterator[Observation | Unrec
     release = release_in(caption.text) if caption is not None else None
     # 2003 R2 has the same name as 2003, and only another property tells them apart.
     if caption is not None and release == "windows-server-2003":
-        reason = "`systeminfo` does not tell Windows Server 2003 from 2003 R2"
+        reason = "`systeminfo` does not distinguish Windows Server 2003 from 2003 R2"
         yield Unrecognised(field="nodes.os.release", reason=reason, source=caption.source, item=machine)
     elif caption is not None and release is None:
         yield other_system(caption.text, caption.source, machine=machine)

@@ -29,5 +29,5 @@ def lines_of(evidence: Evidence, again: str) -> list[str]:
     lines = plain(evidence.data).decode("utf-8", "replace").split("\n")
     for number, line in enumerate(lines, 1):
         if "\0" in line:
-            raise UnreadableEvidence("it holds bytes that are not text", Place(evidence.name, number), again)
+            raise UnreadableEvidence("it contains binary data", Place(evidence.name, number), again)
     return [line.removesuffix("\r") for line in lines]

@@ -31,7 +31,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what the discovery says; raise `UnreadableEvidence` when it is not JSON."""
-    return said_by(evidence, _document, again="take the discovery from the agent again")
+    return said_by(evidence, _document, again="export the discovery from the agent again")
 
 
 def _document(tree: Node, file: str) -> Iterator[Observation | Listed]:

@@ -54,7 +54,7 @@ class Understanding:
     def settle(self) -> None:
         """Raise `UnreadableEvidence` with the first line that kept a reader from a conclusion; what it found before still counts."""
         if self._first is not None:
-            told = "this line was not understood, so nothing is concluded from what is not beside it"
+            told = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
             raise UnreadableEvidence(told, Place(self._file, self._first), self._again)
 
 

@@ -31,16 +31,16 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the name and the day; then raise `UnreadableEvidence`, which says how to give the result."""
     file = evidence.name.rpartition("/")[2]
     named = _NAMED.fullmatch(file)
-    source = Source(evidence.name, 1, "the name of the file")
+    source = Source(evidence.name, 1, "file name")
     yield Observation("cluster.validation_report", named[1] if named else plain_words(file) or "a report", source)
     if named is not None:
         with suppress(ValueError):
             yield Observation("cluster.validated_on", date(*map(int, named.groups()[1:])).isoformat(), source)
     raise UnreadableEvidence(
-        "the result of this validation report is not read: open it, and write `cluster: {validation: passed}` (or `passed-with-warnings`,"
-        " `failed`) into a deployment file",
+        "the result of this validation report is not read: open the report and add `cluster: {validation: passed}`"
+        " (or `passed-with-warnings`, `failed`) to a deployment file",
         Place(evidence.name),
-        "give the deployment file together with the other evidence",
+        "pass the deployment file together with the other evidence",
     )
 
 

@@ -20,7 +20,7 @@ from supportable.facts.fact import Listed, Observation, Source
 _OPENS = re.compile(rb"(?:\A|\n)-- ?System[ \t]{1,80}State[ \t]{1,80}Frozen")
 _SYSTEM = re.compile(r"A[ \t]{1,20}(\S{1,255})[ \t]{1,80}([A-Z][A-Z_]{2,40})[ \t]{1,80}[0-9]")
 _TITLES = re.compile(r"-- ?System[ \t]+State[ \t]+Frozen")
-_AGAIN = "run `hastatus -sum` again and keep its output"
+_AGAIN = "run `hastatus -sum` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -33,7 +33,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     lines = lines_of(evidence, _AGAIN)
     opened = next((number for number, line in enumerate(lines, 1) if line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line)), None)
     if opened is None:
-        raise UnreadableEvidence("it has no states of systems", Place(evidence.name, 1), _AGAIN)
+        raise UnreadableEvidence("it contains no system states", Place(evidence.name, 1), _AGAIN)
     source = Source(evidence.name, opened, "SYSTEM STATE")
     yield Observation("cluster.service", "veritas-cluster-server", source)
     names: list[str] = []
@@ -47,7 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
             names.append(machine_name(found[1]))
     else:
         yield from nodes_named(names, source, whole=False)
-        raise UnreadableEvidence("it breaks off among the states of the systems", Place(evidence.name, len(lines)), _AGAIN)
+        raise UnreadableEvidence("it ends in the middle of the system states", Place(evidence.name, len(lines)), _AGAIN)
     understanding = Understanding(evidence.name, _AGAIN)
     yield from nodes_named(names, source, whole=understanding.of(listed, _SYSTEM, _TITLES))
     understanding.settle()

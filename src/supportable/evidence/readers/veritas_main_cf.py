@@ -31,7 +31,7 @@ _TOKEN = re.compile(
 )
 _WHOLE = re.compile(r"\S+ .+", re.DOTALL)
 _PAIRS = {")": "(", "}": "{", "]": "["}
-_HINT = "collect `main.cf` again; `hacf -verify` names what is wrong with it"
+_HINT = "collect `main.cf` again; `hacf -verify` reports any errors in it"
 
 
 class _Clause(NamedTuple):
@@ -122,13 +122,13 @@ def _clauses(evidence: Evidence) -> Iterator[_Clause]:
         if kind == "gap":
             continue
         if kind == "quote" or "\0" in token:
-            what = "a quotation is not closed" if kind == "quote" else "it holds bytes that are not text"
+            what = "a quoted string is not closed" if kind == "quote" else "it contains binary data"
             raise UnreadableEvidence(what, Place(evidence.name, line), _HINT)
         if kind == "open":
             brackets.append((token, line))
         elif kind == "close":
             if not brackets or brackets.pop()[0] != _PAIRS[token]:
-                raise UnreadableEvidence(f"`{token}` closes nothing", Place(evidence.name, line), _HINT)
+                raise UnreadableEvidence(f"unmatched `{token}`", Place(evidence.name, line), _HINT)
         elif not brackets and keyword and kind in ("word", "text"):
             yield _Clause(keyword, token.strip('"'), line)
         keyword = token if starts and not brackets and kind == "word" else ""

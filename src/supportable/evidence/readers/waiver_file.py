@@ -6,10 +6,9 @@ read then. All problems of the file are reported at once: a waiver that is only 
 
 from __future__ import annotations
 
-import re
-
 from supportable.errors import WaiverFileError
 from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.top_keys import top_key_test
 from supportable.evidence.waiver import Ending, Waiver, ending
 from supportable.facts.dates import is_day
 from supportable.facts.fact import Source
@@ -17,22 +16,21 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, needed
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
-_TOP_KEY = re.compile(rb"""(?m)\A\s*\{\s*["']waivers["']\s*:|^["']?waivers["']?\s*:(?:\s|$)""")
+_has_top_key = top_key_test(["waivers"])
 _TEXTS = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
 _KEYS = (*_TEXTS, "deployments", "leaves")
 _HINTS = {
-    "clause": "write `clause: ID` as the reports name it, for example `kb810986.own-cluster-service`",
-    "issuer": "write `issuer: ...`: only who published the policy can except somebody from it",
-    "granted": "write `granted: year-month-day`, the day of the issuer's letter",
-    "until": "write the last day with the time zone, for example `until: 2026-12-31+01:00`",
-    "clause_digest": "write the digest that `supportable explain CLAUSE` shows, so that the waiver comes up again when the clause changes",
+    "clause": "write `clause: ID` with the rule's id from the report, for example `kb810986.own-cluster-service`",
+    "issuer": "write `issuer: ...`: only the vendor that published the policy can grant a waiver",
+    "granted": "write `granted: YYYY-MM-DD`, the date of the vendor's letter",
+    "until": "write the end date with its time zone, for example `until: 2026-12-31+01:00`",
+    "clause_digest": "write the digest that `supportable explain CLAUSE` shows, so that a change to the rule triggers a review",
 }
 
 
 def recognises(evidence: Evidence) -> bool:
     """Text with the top-level key `waivers`."""
-    head = evidence.head.removeprefix(b"\xef\xbb\xbf")
-    return b"\0" not in head and not head.lstrip().startswith(b"<") and _TOP_KEY.search(head) is not None
+    return _has_top_key(evidence.head)
 
 
 def read(evidence: Evidence) -> list[Waiver]:
@@ -45,13 +43,13 @@ def read(evidence: Evidence) -> list[Waiver]:
         if isinstance(tree, Table):
             known_keys(tree, ("waivers",), problems)
         if not isinstance(entries, Items):
-            problems.say("`waivers` is a list", (entries or tree).place, "write `waivers:` and below it `- clause: ...`")
+            problems.say("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
         else:
             for entry in entries.items:
                 if isinstance(entry, Table):
                     waivers.append(_waiver(entry, problems))
                 else:
-                    problems.say("a waiver is a mapping", entry.place, f"write its keys: {', '.join(_KEYS)}")
+                    problems.say("a waiver must be a mapping", entry.place, f"valid keys: {', '.join(_KEYS)}")
     if problems:
         raise WaiverFileError(problems)
     return waivers
@@ -68,7 +66,7 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
         texts["issuer"] = issuer_called(texts["issuer"])
     granted, until = nodes["granted"], nodes["until"]
     if granted is not None and not is_day(texts["granted"]):
-        problems.say(f"`{texts['granted']}` is not a day", granted.place, _HINTS["granted"])
+        problems.say(f"`{texts['granted']}` is not a date", granted.place, _HINTS["granted"])
     end = Ending("", "")
     if until is not None:
         try:
@@ -77,7 +75,11 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
             problems.say(str(error), until.place, _HINTS["until"])
     leaves = table.get("leaves")
     if leaves is not None and not (isinstance(leaves, Scalar) and leaves.text):
-        problems.say("`leaves` is a tier", leaves.place, "name the tier of the issuer that remains, or leave it out for its best")
+        problems.say(
+            "`leaves` must be a support tier",
+            leaves.place,
+            "specify the vendor's tier that applies under the waiver, or omit it for the highest tier",
+        )
     source = Source(table.place.file, table.place.line)
     return Waiver(
         **texts,
@@ -95,7 +97,9 @@ def _deployments(table: Table, problems: Problems) -> tuple[str, ...]:
     entries = node.items if isinstance(node, Items) else [node]
     names = tuple(one.text for one in entries if isinstance(one, Scalar) and one.text)
     if len(names) < len(entries) or not names:
-        problems.say("`deployments` is a list of names", node.place, "name the deployments it was given for, or leave it out for every one")
+        problems.say(
+            "`deployments` must be a list of names", node.place, "list the deployments that the waiver covers, or omit the key to cover all"
+        )
     return names
 
 

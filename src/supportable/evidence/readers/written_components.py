@@ -29,7 +29,7 @@ def say_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str, .
             continue
         name = texts["name"].text if {"name", "product"} <= texts.keys() else found.item
         if first := next((place for known, place in places.items() if known.casefold() == name.casefold()), None):
-            facts.problems.append(Problem(f"`{name}` stands twice in `{THIRD_PARTY}`", entry.place, f"it stands first at {first}"))
+            facts.problems.append(Problem(f"`{name}` appears twice in `{THIRD_PARTY}`", entry.place, f"it first appears at {first}"))
         places[name] = entry.place
         for observation in found.observations(Source(entry.place.file, entry.place.line, THIRD_PARTY), name):
             facts.add(observation)
@@ -59,7 +59,7 @@ def say_products(text: str, field: str, line: Line, facts: WrittenFacts) -> str 
 def _texts(entry: Node, problems: list[Problem]) -> dict[str, Scalar]:
     """Return what an entry says by key, without what is `null` or empty."""
     if isinstance(entry, Items):
-        problems.append(Problem(f"an item of `{THIRD_PARTY}` is a name or a group of fields", entry.place, _FORM))
+        problems.append(Problem(f"an item of `{THIRD_PARTY}` must be a name or a group of fields", entry.place, _FORM))
         return {}
     texts = {}
     for key, node in entry.pairs if isinstance(entry, Table) else [(Scalar("name", entry.place), entry)]:
@@ -67,7 +67,7 @@ def _texts(entry: Node, problems: list[Problem]) -> dict[str, Scalar]:
             near = nearest(key.text, _KEYS)
             problems.append(Problem(f"unknown field `{THIRD_PARTY}.{key.text}`", key.place, f"did you mean `{near}`?" if near else _FORM))
         elif not isinstance(node, Scalar):
-            problems.append(Problem(f"`{THIRD_PARTY}.{key.text}` takes one value", node.place, "write one item for each product"))
+            problems.append(Problem(f"`{THIRD_PARTY}.{key.text}` takes a single value", node.place, "write one item for each product"))
         elif node.text.strip() and (node.quoted or node.text not in ("null", "none")):
             texts[_KEYS[key.text.casefold()]] = node
     return texts
@@ -81,11 +81,11 @@ def _component(texts: dict[str, Scalar], place: Place, problems: list[Problem]) 
         return found
     kinds = f"kinds: {', '.join(known.id for known in component_kinds())}"
     if kind and kind_named(kind) is None:
-        problems.append(Problem(f"`{kind}` is no kind of third-party component", texts["kind"].place, kinds))
+        problems.append(Problem(f"`{kind}` is not a kind of third-party component", texts["kind"].place, kinds))
     elif product:
         near = nearest(product, [name for known in products() for name in (known.name, *known.aliases) if name], 0.75)
         hint = f"{f'did you mean `{near}`? Otherwise ' if near else ''}write `- {{kind: KIND, product: {product}}}`; {kinds}"
-        problems.append(Problem(f"`{product}` is no known product, and has no `kind`", place, hint))
+        problems.append(Problem(f"`{product}` is not a known product, so it needs a `kind`", place, hint))
     else:
-        problems.append(Problem(f"an item of `{THIRD_PARTY}` names neither a product nor a kind", place, f"{_FORM}; {kinds}"))
+        problems.append(Problem(f"an item of `{THIRD_PARTY}` needs a product or a kind", place, f"{_FORM}; {kinds}"))
     return None

@@ -86,10 +86,8 @@ class WrittenFacts:
         nodes = [one.item for one in self._found if isinstance(one, Observation) and one.field == "nodes"]
         for field, value, line in self._of_all:
             if not nodes:
-                hint = "write `nodes:` and one `- name: ...` a machine; what is said of all of them may stay where it is"
-                self.problems.append(
-                    Problem(f"`{line.words or line.key}` belongs to each of the nodes, and the file names none", line.place, hint)
-                )
+                hint = "add `nodes:` with one `- name: ...` per machine; values that apply to all nodes can stay where they are"
+                self.problems.append(Problem(f"`{line.words or line.key}` applies to nodes, but the file lists none", line.place, hint))
             for node in nodes:
                 self.say(field, node, value, line)
         for item, field, value, line in self._implied:
@@ -104,8 +102,8 @@ class WrittenFacts:
         from supportable.evidence.names.keys import label
 
         (first, first_line), (second, line) = before, after
-        what = f"{label(field)}: {name_of(field, second)} here, {name_of(field, first)} at line {first_line.place.line}"
-        self.problems.append(Problem(what, line.place, "these two lines disagree; mend one of them"))
+        what = f"{label(field)}: {name_of(field, second)} here, {name_of(field, first)} on line {first_line.place.line}"
+        self.problems.append(Problem(what, line.place, "these two lines conflict; correct one of them"))
 
 
 def _is_finer(field: str, value: Value | _Absent, named: Value | _Absent) -> bool:

@@ -100,7 +100,7 @@ def read_beginning(evidence: Evidence, encoding: str | None = None) -> tuple[Ele
     """Return the document as far as it is well-formed, the elements that were still open there, and what is wrong; raise for the rest."""
     foreign = _foreign(evidence.data) if encoding is None else None
     if foreign is not None:
-        raise UnreadableEvidence(f"its encoding `{foreign}` is not read", Place(evidence.name, 1), "save the file as UTF-8")
+        raise UnreadableEvidence(f"its encoding `{foreign}` is not supported", Place(evidence.name, 1), "save the file as UTF-8")
     parser = expat.ParserCreate(encoding)
     parser.buffer_text = True
     root = Element("", {}, 0)
@@ -130,7 +130,7 @@ def read_beginning(evidence: Evidence, encoding: str | None = None) -> tuple[Ele
         texts[-1].append(data)
 
     def doctype(*_: object) -> None:
-        refuse("it has a document type declaration, which is refused because it can define entities")
+        refuse("it has a document type declaration, which is not allowed because it can define entities")
 
     parser.StartElementHandler = start
     parser.EndElementHandler = end

@@ -1,0 +1,46 @@
+"""Recognises deployment files and waiver files by their top-level keys, without parsing them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+
+from supportable.facts.patterns import lazy_pattern
+
+_FLOW_START = lazy_pattern(rb"(?:\s|#[^\n]*+|---)*+(?=\{(?:\s|#[^\n]*+)*+[A-Za-z][\w .-]{0,80}:\s)")
+_FLOW_TOKEN = lazy_pattern(rb"""[][{}]|(?<!\S)#[^\n]*|(?P<key>"[^"\n]*"|'[^'\n]*'|\w[\w .'-]*+)(?P<colon>\s*+:)?""")
+
+
+def top_key_test(keys: Iterable[str]) -> Callable[[bytes], bool]:
+    """Return a function that tests whether the start of a file has one of these top-level keys.
+
+    In YAML, any top-level key counts, in block or flow style. In JSON only the first key counts, because the output of other
+    programs uses the same words further on.
+
+    >>> test = top_key_test(["nodes"])
+    >>> test(b"a: 1\\nnodes: []"), test(b"{a: 1, nodes: []}"), test(b"{a: {nodes: []}}"), test(b'{"a": 1, "nodes": []}')
+    (True, True, False, False)
+    """
+    names = {key.encode() for key in keys}
+    pattern = re.compile(rb"""(?m)\A\s*\{\s*["'](?:%b)["']\s*:|^["']?(?:%b)["']?\s*:(?:\s|$)""" % ((b"|".join(sorted(names)),) * 2))
+
+    def test(head: bytes) -> bool:
+        head = head.removeprefix(b"\xef\xbb\xbf")
+        if b"\0" in head or head.lstrip().startswith(b"<"):
+            return False
+        return pattern.search(head) is not None or (b"{" in head and not names.isdisjoint(_flow_keys(head)))
+
+    return test
+
+
+def _flow_keys(head: bytes) -> list[bytes]:
+    """Return the top-level keys of a flow mapping. Its first key must be unquoted, which rules out JSON."""
+    start = _FLOW_START.match(head)
+    keys, depth = [], 0
+    for token in _FLOW_TOKEN.finditer(head, start.end()) if start else ():
+        depth += (token[0] in (b"{", b"[")) - (token[0] in (b"}", b"]"))
+        if depth == 0:
+            break
+        if depth == 1 and token["colon"]:
+            keys.append(token["key"].strip(b"\"' "))
+    return keys
