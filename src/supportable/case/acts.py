@@ -43,40 +43,40 @@ _REFERRALS = {
 }
 
 ACTS: dict[str, Act] = {
-    HELP: Act("help to troubleshoot the issue", _HELPERS),
+    HELP: Act("help troubleshoot the issue", _HELPERS),
     "reproduce-issue": Act("try to reproduce the issue independently", _HELPERS),
-    "give-troubleshooting-information": Act("give troubleshooting information", _HELPERS),
+    "give-troubleshooting-information": Act("provide troubleshooting information", _HELPERS),
     "assist-customer-with-vendor": _of_component("assist the customer in working with {maker}", PROVIDER),
     "act-as-primary-liaison": _of_component("act as the primary liaison between the customer and {maker}", PROVIDER),
     WORK_TOGETHER: _of_component("investigate the issue together with {maker}", PROVIDER),
     "suggest-removal": _of_component("suggest removing {component}", PROVIDER, burdens=True),
     "request-removal": Act("request removal of {component}", _HELPERS, burdens=True, of_component=True),
     "require-removal-for-help": _of_component("make removal of {component} a precondition for help", PROVIDER, burdens=True),
-    "request-reproduction": _of_component("request that the issue is reproduced without {component}", PROVIDER, burdens=True)._replace(
+    "request-reproduction": _of_component("request that the issue be reproduced without {component}", PROVIDER, burdens=True)._replace(
         within=("require-reproduction",)
     ),
-    "require-reproduction": _of_component("require that the issue is reproduced without {component}", PROVIDER, burdens=True),
+    "require-reproduction": _of_component("require that the issue be reproduced without {component}", PROVIDER, burdens=True),
     **_REFERRALS,
-    "refer-to-support-provider": Act("refer the customer to the support provider of the workload", VENDORS, burdens=True),
+    "refer-to-support-provider": Act("refer the customer to the support provider of the application", VENDORS, burdens=True),
     "refuse-help": Act("refuse to help", _HELPERS, burdens=True, denies=HELP),
     "end-help": Act(
-        "end the help without a referral", _HELPERS, burdens=True, denies=HELP, instead=tuple(_REFERRALS), within=("refuse-help",)
+        "stop helping without a referral", _HELPERS, burdens=True, denies=HELP, instead=tuple(_REFERRALS), within=("refuse-help",)
     ),
     "refuse-to-assist-with-vendor": _of_component("refuse to assist with {maker}", PROVIDER, burdens=True)._replace(
         denies="assist-customer-with-vendor"
     ),
-    "request-validation-run": Act("ask for a run of the validation tests", (PROVIDER,), burdens=True),
-    "request-validation-report": Act("ask for the validation report", (PROVIDER,), burdens=True),
+    "request-validation-run": Act("request a run of the validation tests", (PROVIDER,), burdens=True),
+    "request-validation-report": Act("request the validation report", (PROVIDER,), burdens=True),
     "ask-for-information": Act("ask for troubleshooting information", (CUSTOMER,)),
     "remove-cluster-service": _of_component("remove {component}", CUSTOMER),
     "remove-component": _of_component("remove {component}", CUSTOMER),
-    "restore-component": _of_component("put {component} back", CUSTOMER),
+    "restore-component": _of_component("restore {component}", CUSTOMER),
     "decline-removal": _of_component("decline to remove {component}", CUSTOMER),
     REPRODUCE: _of_component("try to reproduce the issue without {component}", CUSTOMER),
     "engage-vendor": _of_component("engage {maker}", CUSTOMER),
-    "contact-hardware-vendor": Act("ask the hardware vendor", (CUSTOMER,)),
+    "contact-hardware-vendor": Act("contact the hardware vendor", (CUSTOMER,)),
     "validate-cluster": Act("run the validation tests", (CUSTOMER,)),
-    "change-deployment": Act("bring the deployment to what is supported", (CUSTOMER,)),
+    "change-deployment": Act("change the deployment to a supported configuration", (CUSTOMER,)),
 }
 
 _OF_THE_CLUSTER_SERVICE = (

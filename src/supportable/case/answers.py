@@ -97,7 +97,7 @@ def _with_gaps_filled(
     whole = _answer(deployment, (*verdict.packs, *others), question, waivers)
     has_a_part = verdict.issuer in (*whole.involved, *(component.issuer for component in components_of(deployment)))
     if has_a_part and whole.status in (LIMITED, NOT_SUPPORTED):
-        return answer._replace(headline="Its documents cover only its own part, and another vendor finds a fault")
+        return answer._replace(headline="The vendor's documents cover only its own product, and another vendor's rules are not met")
     return whole if whole.status in (SUPPORTED, OPEN) and has_a_part else answer
 
 
@@ -150,11 +150,11 @@ def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:
     overall = overall_of(answer)
     if answer["headline"] == overall.headline or answer["status"] == overall.status == SUPPORTED:
         return ""
-    return f"By the policy of {issuer_name(issuer)} alone, which runs this case: {answer['headline']}"
+    return f"{issuer_name(issuer)}'s policy alone, which governs this case: {answer['headline']}"
 
 
 def for_another_party(answer: Mapping[str, Any]) -> dict[str, Any]:
     """Return an answer for a packet. What another vendor finds rests on facts that are left out, so only its status is sent."""
     overall = overall_of(answer)
-    headline = answer["headline"] if overall.status == answer["status"] else f"{LABELS[overall.shown]}, counting all its vendors"
+    headline = answer["headline"] if overall.status == answer["status"] else f"{LABELS[overall.shown]}, considering all vendors involved"
     return {**answer, "overall": overall._replace(headline=headline)._asdict()}

@@ -32,14 +32,14 @@ def heading(case: CaseFile, width: int) -> Iterator[str]:
     if not case.ledger.state.is_open:
         yield from filled(f"closed as {case.ledger.state.end}", width, 0, 2)
     if case.answer is None:
-        yield from filled(f"{case.verdict.issuer}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
+        yield from filled(f"{issuer_name(case.verdict.issuer)}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
     else:
         yield from answer_lines(case.answer, case.opening["issuer"], width)
         yield from _left(case.answer, width)
     yield from component_lines(case, width)
     known = known_so_far(case)
     if known:
-        yield from filled(f"known: {known}", width, 0, 2)
+        yield from filled(f"findings so far: {known}", width, 0, 2)
 
 
 def component_lines(case: CaseFile, width: int) -> Iterator[str]:
@@ -49,7 +49,9 @@ def component_lines(case: CaseFile, width: int) -> Iterator[str]:
     for other in case.components:
         if other.id != case.component.id:
             cause = _CAUSES.get(case.about(other).ledger.state.attribution, "")
-            yield from filled(printable(f"also there: {described(other)}{cause}; see it with `--component {other.id}`"), width, 0, 2)
+            yield from filled(
+                printable(f"other component: {described(other)}{cause}; use `--component {other.id}` to show it"), width, 0, 2
+            )
 
 
 _CAUSES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", believed to be the cause"}
@@ -73,10 +75,10 @@ def _left(found: Mapping[str, Any], width: int) -> Iterator[str]:
     if found["status"] not in (NOT_SUPPORTED, OPEN):
         return
     decisive = [one for one in found["findings"] if one["status"] == NOT_SUPPORTED or (one["unless"] and found["status"] == OPEN)]
-    ways = [one["fix"] or one["text"] for one in decisive]
-    ways += [f"or {one['unless']}" for one in decisive if one["unless"] and found["status"] == NOT_SUPPORTED]
+    ways = [f"to fix: {one['fix'] or one['text']}" for one in decisive]
+    ways += [f"alternatively: {one['unless']}" for one in decisive if one["unless"] and found["status"] == NOT_SUPPORTED]
     for way in dict.fromkeys(ways):
-        yield from filled(printable(f"left: {way}"), width, 0, 2)
+        yield from filled(printable(way), width, 0, 2)
 
 
 def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
@@ -113,9 +115,9 @@ def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> 
     yield ""
     is_owed = any((each.clause.modality, each.clause.act) == ("must", HELP) for one in nexts for each in one.now)
     if case.answer is not None and case.answer["status"] == OPEN and not is_owed:
-        yield from filled("while the answer is open, nothing shows that help may be refused", width, 0, 2)
+        yield from filled("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
     if later:
-        yield from filled(f"{counted(later, 'more thing')} may be due or allowed later: `--all` says when", width, 0, 2)
+        yield from filled(f"{counted(later, 'more action')} may be required or allowed later; use `--all` for the conditions", width, 0, 2)
 
 
 def changed(found: Compared, issuer: str, width: int) -> Iterator[str]:
@@ -127,9 +129,9 @@ def changed(found: Compared, issuer: str, width: int) -> Iterator[str]:
     for one in found.changes:
         yield from filled(_change(one, issuer), width, 2, 4)
     if not found.changes:
-        yield "  nothing changes for either side"
+        yield "  no change to what either party must or may do"
     if found.today:
-        yield from filled(printable(f"by the documents of today: {found.today}"), width, 2, 4)
+        yield from filled(printable(f"under today's policy: {found.today}"), width, 2, 4)
 
 
 def _change(one: Change, issuer: str) -> str:
@@ -173,7 +175,7 @@ def row_lines(case: str, summary: Mapping[str, Any], today: str, local: Local, w
         due = f", by {step['until']}{' (late)' if is_late(summary, today) else ''}" if step["until"] else ""
         component = component_from(summary["component"]) if "component" in summary else CLUSTER_SERVICE
         whom = the_party(step["party"], str(summary.get("issuer", "")), component)
-        yield from filled(printable(f"waits for {whom}{since}: {step['words']}{due}"), width, 2, 4)
+        yield from filled(printable(f"waiting for {whom}{since}: {step['words']}{due}"), width, 2, 4)
     about = [
         str(summary.get("status", "")),
         f"{summary.get('deployment', '')}, {status_in_words(summary)}",

@@ -73,8 +73,8 @@ class CaseFile(NamedTuple):
         if isinstance(component, str):
             found = called(self.components, component) if component else self.component
             if found is None:
-                there = "; ".join(described(one) for one in self.components)
-                hint = f"it has {there}. To add one: `supportable case component {self.id} NAME`"
+                listed = "; ".join(described(one) for one in self.components)
+                hint = f"its components: {listed}. To add one: `supportable case component {self.id} NAME`"
                 raise UsageError(f"case `{self.id}` has no component `{component}`", None, hint)
             component = found
         own = next((owed for owed in self.owed if owed.component.has_id(component.id)), None)

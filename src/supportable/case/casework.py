@@ -95,7 +95,7 @@ def open_case(
         **{key: value for key in ("owner", "priority", "ticket") if (value := getattr(opening, key))},
     }
     if opening.name and any(row.case == opening.name for row in store.cases()):
-        raise CaseError(f"there is a case `{opening.name}` already", None, "choose another name, or leave it out")
+        raise CaseError(f"case `{opening.name}` already exists", None, "choose another name, or omit it to have one generated")
     event = begin(name, at, body, token_hex(16), beside)
     case = _case_by((event,), [_Judged(deployment, verdict, answer)], policy)
     kept = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
@@ -113,10 +113,8 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
     is_from_words = bool(reading.deployment.words) and not reading.unread
     if not reading.read and not is_from_words:
         given = reading.deployment.name if isinstance(paths, Reading) else paths[0]
-        file, reason = reading.unread[0] if reading.unread else (given, "it holds no file")
-        raise CaseError(
-            f"nothing is known of a deployment: `{file}` was not read: {reason}", None, "name evidence that `supportable facts` can read"
-        )
+        file, reason = reading.unread[0] if reading.unread else (given, "it contains no files")
+        raise CaseError(f"no deployment found: `{file}` was not read: {reason}", None, "specify evidence that `supportable facts` can read")
     return reading
 
 
@@ -340,7 +338,7 @@ def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -
         case = load_case(store, name, cache)
         then, now = last_judged(case.log)["verdict"], ends_of(case.verdict)
         problems += [
-            Problem(f"the verdict given anew has {end} `{now[end]}`, the case was given `{then[end]}`")
+            Problem(f"the recomputed verdict has {end} `{now[end]}`, but the case recorded `{then[end]}`")
             for end in now
             if now[end] != then[end]
         ]
@@ -353,7 +351,7 @@ def _receipt(text: str) -> tuple[int | None, str | None]:
         return None, None
     found = re.fullmatch(r"([0-9]{1,9}):([0-9a-f]{64})", text.strip())
     if found is None:
-        raise UsageError(f"`{text}` is not a receipt", None, "a receipt is NUMBER:DIGEST, as `supportable case show` prints it")
+        raise UsageError(f"`{text}` is not a receipt", None, "use NUMBER:DIGEST, as printed by `supportable case show`")
     return int(found[1]), found[2]
 
 
@@ -373,12 +371,12 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
         with path.open(encoding="utf-8", errors="strict") as lines:
             return files.import_case(store, lines, Place(str(path)), summarise)
     except UnicodeDecodeError:
-        raise CaseFileError([Problem("not an exported case: it is not text", Place(str(path)), _EXPORT_HINT)]) from None
+        raise CaseFileError([Problem("not an exported case: it is not a text file", Place(str(path)), _EXPORT_HINT)]) from None
     except OSError as error:
         raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, _EXPORT_HINT) from None
 
 
-_EXPORT_HINT = "name a file that `supportable case export` wrote"
+_EXPORT_HINT = "specify a file written by `supportable case export`"
 
 
 def store_at(where: str) -> CaseStore:

@@ -69,7 +69,7 @@ def _only(ledger: Ledger, role: str, case: str) -> str:
         raise CaseError(
             f"{many} the {role} in the trials of case `{case}`",
             None,
-            "attribution compares one subject with one reference: record trials of both, and mixed environments with the role `other`",
+            "finding the cause needs one subject and one reference: record trials of both, and use the role `other` for mixed ones",
         )
     return names[0]
 

@@ -154,8 +154,8 @@ APART = ("title", "text", "basis", "reason", "effort", "person", "owner", "engin
 def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", beside: Beside = Beside()) -> Event:  # noqa: B008 - a value
     """Return the first event of a case; raise `UsageError` for an issue that says nothing."""
     if not str(opening.get("title", "")).strip():
-        raise UsageError("a case needs an issue", None, 'say in one sentence what does not work: `--issue "..."`')
-    _one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the workload")
+        raise UsageError("a case needs a description of the issue", None, 'describe it in one sentence: `--issue "..."`')
+    _one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the application")
     return append((), case, at, "opened", _without_secrets({**opening, **_beside(beside)}), salt, APART)
 
 
@@ -190,14 +190,14 @@ def handle(
         raise CaseError(
             f"case `{case}` was closed on {str(ends.body['when'])[:10]}",
             None,
-            f'only notes and corrections are added to it; to go on: `supportable case reopen {case} --why "..."`',
+            f'only notes and corrections can be added; to continue: `supportable case reopen {case} --why "..."`',
         )
     if ends is None and isinstance(command, Reopen):
-        raise CaseError(f"case `{case}` is open", None, "record what is new: `supportable case --help` names the ways")
+        raise CaseError(f"case `{case}` is already open", None, "see `supportable case --help` for the commands that add to it")
     if not is_time(command.when):
-        raise UsageError(f"`{command.when}` is not a time", None, "write it as 2026-11-25T15:46:00Z")
+        raise UsageError(f"`{command.when}` is not a time", None, "use the format 2026-11-25T15:46:00Z")
     if command.when > at:
-        raise CaseError(f"{command.when} is later than now ({at})", None, "record it when it has happened")
+        raise CaseError(f"{command.when} is in the future (it is now {at})", None, "record it after it has happened")
     if not isinstance(command, Perform | Reply):
         _one_of(command.by, PARTIES, "party")
     duties = tuple(duties)
@@ -240,7 +240,7 @@ def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, comp
         case Close():
             _one_of(command.end, ENDS, "way to end a case")
             if command.end == "withdrawn" and command.by != "customer":
-                raise UsageError("only the customer withdraws a case", None, f"ends: {', '.join(ENDS)}")
+                raise UsageError("only the customer can withdraw a case", None, f"values for `--end`: {', '.join(ENDS)}")
             return "closed", {"end": command.end, "by": command.by, "when": command.when, "text": command.text}
         case Ask():
             return "asked", _asked(command)
@@ -250,10 +250,10 @@ def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, comp
             return "answered", _replied(command)
         case Correct():
             _check_correction(log, command.event)
-            _needed({"why": command.why}, "why", 'say why it was a mistake: `--why "..."`')
+            _needed({"why": command.why}, "why", 'explain why it was a mistake: `--why "..."`')
             return "corrected", {"event": command.event, "by": command.by, "when": command.when, "text": command.why}
         case Reopen():
-            _needed({"why": command.why}, "why", 'say why the case goes on: `--why "..."`')
+            _needed({"why": command.why}, "why", 'explain why the case is reopened: `--why "..."`')
             return "reopened", {"by": command.by, "when": command.when, "text": command.why}
         case Judge():
             return "judged", {**command.found, "by": command.by, "when": command.when}
@@ -263,7 +263,7 @@ def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, comp
 
 def _asked(command: Ask) -> dict[str, Any]:
     _one_of(command.party, PARTIES, "party")
-    _needed({"text": command.text}, "text", "say what is asked for")
+    _needed({"text": command.text}, "text", "describe what is requested")
     if command.until:
         _date(command.until)
     return {"party": command.party, "text": command.text, "until": command.until, "by": command.by, "when": command.when}
@@ -274,14 +274,14 @@ def _request(log: Sequence[Event], event: int) -> int:
     waiting = open_requests(log)
     if event in waiting or (not event and len(waiting) == 1):
         return event or next(iter(waiting))
-    what = f"event {event} is no open request" if event else "several requests are open" if waiting else "nothing was asked for"
+    what = f"event {event} is not an open request" if event else "several requests are open" if waiting else "no request is open"
     listed = "; ".join(f"{number}: {text}" for number, text in waiting.items())
-    raise CaseError(what, None, f"open are {listed}" if listed else "record what came as a note: `record CASE note ...`")
+    raise CaseError(what, None, f"open requests: {listed}" if listed else "record it as a note: `record CASE note ...`")
 
 
 def _replied(command: Reply) -> dict[str, Any]:
     _one_of(command.party, VENDORS, "vendor")
-    _one_of(command.answer, REPLIES, "answer of a vendor")
+    _one_of(command.answer, REPLIES, "vendor reply")
     if command.until:
         _date(command.until)
     return {
@@ -299,20 +299,20 @@ def _replied(command: Reply) -> dict[str, Any]:
 def _check_correction(log: Sequence[Event], number: int) -> None:
     if number == 1:
         raise CaseError(
-            "the opening cannot be taken back", None, "`case evidence` takes other evidence; `case record CASE related ...` answers"
+            "the opening event cannot be corrected", None, "use `case evidence` to add evidence, or `case record CASE related ...`"
         )
     event = next((one for one in log if one.number == number), None)
     if event is None:
-        raise UsageError(f"there is no event {number}", None, "`supportable case show` numbers them")
+        raise UsageError(f"event {number} does not exist", None, "`supportable case show` lists the event numbers")
     if number in struck(log):
-        raise CaseError(f"event {number} was corrected already", None, "to count it again, correct the correction")
+        raise CaseError(f"event {number} has already been corrected", None, "to restore it, correct the correction")
     if event.kind == "removed":
-        raise CaseError("what was removed is gone", None, "record it anew")
+        raise CaseError("erased text cannot be restored", None, "record it again")
     gone = struck(log)
     later = [one.number for one in log[number:] if one.kind == "judged" and one.number not in gone]
     if event.kind == "judged" and later:
-        hint = f"correct event {later[-1]} first, then this one, and give the later evidence again"
-        raise CaseError(f"the facts of event {number} went into the evidence of event {later[-1]}", None, hint)
+        hint = f"correct event {later[-1]} first, then this one, and add the later evidence again"
+        raise CaseError(f"the facts of event {number} are included in the evidence of event {later[-1]}", None, hint)
 
 
 _DETAILS: dict[str, tuple[str, ...]] = {
@@ -337,32 +337,32 @@ def _recorded(log: Sequence[Event], command: Record) -> dict[str, Any]:
     given = {name: command.details[name] for name in _DETAILS[command.what] if name in command.details}
     if command.what == "effort":
         _one_of(str(given.get("outcome", "")), EFFORTS, "outcome of an effort")
-        _needed(given, "effort", "say what was tried")
+        _needed(given, "effort", "describe what was tried")
         given["first"] = _first_named(log, given["effort"])
     elif command.what == "attribution":
-        _one_of(str(given.get("attribution", "")), ATTRIBUTIONS, "attribution")
+        _one_of(str(given.get("attribution", "")), ATTRIBUTIONS, "finding about the cause")
     elif command.what == "related":
-        _one_of(str(given.get("related", "")), RELATED, "answer to whether the issue is related to the workload")
+        _one_of(str(given.get("related", "")), RELATED, "answer to whether the issue is related to the application")
     elif command.what == "reproduction":
         _one_of(str(given.get("outcome", "")), REPRODUCTIONS, "outcome of a reproduction without the component")
     elif command.what == "known-issue":
         _one_of(str(given.get("known", "")), ("yes", "no"), "answer to whether it is a known issue")
     elif command.what == "deadline":
         _one_of(str(given.get("party", "")), PARTIES, "party")
-        _needed(given, "act", "say what is to be done by then")
+        _needed(given, "act", "specify the action that is due")
         _date(str(given.get("until", "")))
     elif command.what == "goal":
         if ledger_of(log).state.reproduction != "none":
             raise CaseError(
-                "trials are recorded already, and their error rates hold only for the goal that was set before them",
+                "the goal cannot be changed after trials have been recorded",
                 None,
-                "set the goal of a reproduction before its first trial",
+                "the error rates are valid only for a goal that was set before the first trial",
             )
         check_goal(Goal(**given))
     elif command.what == "priority":
         _one_of(str(given.get("priority", "")), PRIORITIES, "priority")
     else:
-        _needed(given, _DETAILS[command.what][0], "say what is to be noted")
+        _needed(given, _DETAILS[command.what][0], "provide the text to record")
     return {**given, "text": command.details["text"]} if command.details.get("text") else given
 
 
@@ -381,7 +381,7 @@ def _needed(given: Mapping[str, Any], name: str, hint: str) -> None:
 
 def _date(text: str) -> None:
     if not is_time(f"{text}T00:00:00Z"):
-        raise UsageError(f"`{text}` is not a date", None, "write year-month-day, for example 2026-12-01")
+        raise UsageError(f"`{text}` is not a date", None, "use YYYY-MM-DD, for example 2026-12-01")
 
 
 def _one_of(text: str, known: Sequence[str], what: str) -> None:
@@ -415,16 +415,16 @@ def _check_act(party: str, act: str, duties: tuple[Duty, ...], component: Compon
     if act in own or (act in ACTS and refers_to_vendor(act) and party in ACTS[act].by):
         return
     if act in ACTS and party in ACTS[act].by:
-        hint = "`supportable case component CASE` lists the components of the case, and adds one"
-        raise UsageError(f"`{act}` is not about {component.name}", None, hint)
+        hint = "`supportable case component CASE` lists the components of the case or adds one"
+        raise UsageError(f"`{act}` does not apply to {component.name}", None, hint)
     if act in ACTS:
         who = " or the ".join(one.replace("-", " ") for one in ACTS[act].by)
         raise UsageError(
-            f"to {act_words(act, component)} is for the {who}, not for the {party.replace('-', ' ')}",
+            f"only the {who} can {act_words(act, component)}, not the {party.replace('-', ' ')}",
             None,
-            f"acts of the {party.replace('-', ' ')}: {', '.join(own)}" if own else "name another party",
+            f"actions of the {party.replace('-', ' ')}: {', '.join(own)}" if own else "specify another party",
         )
-    _one_of(act, own, f"known act of the {party.replace('-', ' ')}")
+    _one_of(act, own, f"known action of the {party.replace('-', ' ')}")
 
 
 def _tried(log: Sequence[Event], command: Try) -> dict[str, Any]:
@@ -432,15 +432,15 @@ def _tried(log: Sequence[Event], command: Try) -> dict[str, Any]:
     _one_of(command.outcome, OUTCOMES, "outcome of a trial")
     _one_of(environment.role, ROLES, "role of an environment")
     if not 1 <= command.trials <= TRIALS_MAX:
-        raise UsageError(f"{command.trials} trials cannot be recorded", None, f"give a count from 1 to {TRIALS_MAX:,}".replace(",", " "))
+        raise UsageError(f"{command.trials} trials cannot be recorded", None, f"specify a count from 1 to {TRIALS_MAX:,}")
     gone = struck(log)
     for event in (one for one in log if one.number not in gone):
         before = event.body.get("environment") if event.kind == "tried" else None
         if before is not None and before["name"] == environment.name and before["digest"] != environment.digest:
             raise CaseError(
-                f"environment `{environment.name}` was another deployment in the trials of event {event.number}",
+                f"environment `{environment.name}` had a different deployment in the trials of event {event.number}",
                 None,
-                "give the changed environment another name: its trials do not count with those before",
+                "use another name for the changed environment; its trials are counted separately",
             )
     return {
         "environment": environment._asdict(),

@@ -94,7 +94,7 @@ def called(components: Sequence[Component], text: str) -> Component | None:
         component for component in components if is_called(component, text)
     ]
     if len(found) > 1:
-        raise UsageError(f"`{text}` fits several components", None, f"name one of them: {', '.join(one.id for one in found)}")
+        raise UsageError(f"`{text}` matches several components", None, f"specify one of them: {', '.join(one.id for one in found)}")
     return found[0] if found else None
 
 

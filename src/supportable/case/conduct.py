@@ -127,14 +127,14 @@ def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today
         clause = next((one.clause for one in owed if (one.clause.party, one.clause.act) == (line.party, line.act)), None)
         done = ledger.first_done.get((line.party, line.act), "")
         if line.until < (done[:10] or today):
-            what = f"was done on {done[:10]}, after {line.until}" if done else f"was to be done by {line.until}"
-            by_whom = "" if clause is not None else "; no clause of the policy asks for it"
+            what = f"was done on {done[:10]}, after {line.until}" if done else f"was due by {line.until}"
+            by_whom = "" if clause is not None else "; the policy does not require it"
             why = f"{what}, as agreed in event {line.number}{by_whom}"
             yield Objected(0, "", Objection(kind=NOT_MET, party=line.party, act=line.act, clause=clause, why=why))
     met = {one.number: one.when for one in happened(log)}
     for asked in ledger.requests:
         if asked.until and asked.until < (met[asked.met][:10] if asked.met else today):
-            why = f"was to come by {asked.until}, as asked in event {asked.number}; no clause of the policy asks for it"
+            why = f"was due by {asked.until}, as requested in event {asked.number}; the policy does not require it"
             yield Objected(0, "", Objection(kind=NOT_MET, party=asked.party, act=asked.words, clause=None, why=why))
     # Who has what he came for, or gave up, has no use for what was still to be done.
     if state.end not in ("referred", "unresolved"):
@@ -145,5 +145,5 @@ def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today
         if state.end == "referred" and clause.party in VENDORS:
             continue  # its work begins where this case ends
         if not one.done and (clause.when or clause.until) and (clause.party, clause.act) not in agreed:
-            why = "the case was closed, and nothing recorded shows that it was " + ("done" if clause.modality == "must" else "tried")
+            why = "the case was closed with no record that it was " + ("done" if clause.modality == "must" else "tried")
             yield Objected(0, "", Objection(kind=NOT_MET, party=clause.party, act=clause.act, clause=clause, why=why))

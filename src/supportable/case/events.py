@@ -124,7 +124,7 @@ def append(
     )
     wrong = list(_ill_formed(event))
     if log and log[-1].case != case:
-        wrong.append(f"it belongs to case `{case}`, the log to case `{log[-1].case}`")
+        wrong.append(f"it belongs to case `{case}`, but the log belongs to case `{log[-1].case}`")
     if wrong:
         raise EventError(f"event {number} cannot be recorded: {'; '.join(wrong)}")
     return event._replace(digest=_digest(event))
@@ -163,9 +163,9 @@ def check_log(
         if not seal or event.digest != seal:
             # Nothing it says counts now; both digests may be the old one, so that what follows is not blamed.
             number = due
-            found.append("was changed: its digest is not that of what it says")
+            found.append("was changed: its hash does not match its content")
         else:
-            found.extend(f"was changed: its {name} is not what was sealed" for name in _other_texts(event))
+            found.extend(f"was changed: its {name} does not match the recorded hash" for name in _other_texts(event))
             if number > due:
                 problems.append(Problem(f"{_numbers(due, number - 1)} missing before event {number} of case `{event.case}`", place))
             found.extend(_out_of_place(event, due, before, events[0].case))
@@ -196,21 +196,21 @@ def from_line(text: str, place: Place | None = None) -> Event:
 def event_of(written: object) -> Event:
     """Read an event from the mapping that `parse` gave; refuses fields that are missing, of another kind, or not of an event."""
     if not isinstance(written, dict):
-        raise EventError("an event is a mapping")
+        raise EventError("an event must be a mapping")
     for name, kind in _TYPES.items():
         if name not in written:
             raise EventError(f"an event needs `{name}`")
         if type(written[name]) is not kind:
-            raise EventError(f"`{name}` of an event is not {'a text' if kind is str else 'a whole number' if kind is int else 'a mapping'}")
+            raise EventError(f"`{name}` of an event is not {'a string' if kind is str else 'an integer' if kind is int else 'a mapping'}")
     for name in written:
         if name not in _TYPES and name not in ("salt", "texts"):
             raise EventError(f"unknown field `{name}` of an event")
     salt, texts = written.get("salt", ""), written.get("texts", {})
     if type(salt) is not str or type(texts) is not dict:
-        raise EventError("`salt` of an event is a text, and `texts` a mapping")
+        raise EventError("`salt` of an event must be a string, and `texts` a mapping")
     event = unsealed(Event(**{name: written[name] for name in _TYPES}), salt, texts)
     if salt and not event.salt:
-        raise EventError("the texts of an event are not those that it names")
+        raise EventError("the texts of an event do not match the hashes that it lists")
     return event
 
 
@@ -231,9 +231,9 @@ def _ill_formed(event: Event) -> Iterator[str]:
     """Say what is wrong with an event by itself."""
     for name, text in (("case", event.case), ("kind", event.kind)):
         if not _NAME.fullmatch(text):
-            yield f"its {name} is not 1 to 200 characters without line breaks and outer spaces"
+            yield f"its {name} must be 1 to 200 characters, without line breaks or leading and trailing spaces"
     if not is_time(event.at):
-        yield f"`{event.at}` is not a time in UTC such as 2026-11-25T15:46:00Z"
+        yield f"`{event.at}` is not a UTC time such as 2026-11-25T15:46:00Z"
 
 
 def is_time(text: str) -> bool:
@@ -251,11 +251,11 @@ def _out_of_place(event: Event, due: int, before: set[str], case: str) -> Iterat
     """Say why a sealed event cannot stand where number `due` is due, after an event of one of the digests `before`."""
     yield from (f"is not well formed: {reason}" for reason in _ill_formed(event))
     if event.case != case:
-        yield f"belongs to case `{event.case}`, the log to case `{case}`"
+        yield f"belongs to case `{event.case}`, but the log belongs to case `{case}`"
     if event.number < due:
-        yield f"stands where event {due} is due: it was moved, inserted or copied"
+        yield f"is at the position of event {due}: it was moved, inserted or copied"
     elif event.number == due and event.previous not in before:
-        yield f"does not follow {f'event {due - 1}' if due > 1 else 'nothing'}: one of them was exchanged"
+        yield f"does not follow event {due - 1}: one of them was replaced" if due > 1 else "refers to an earlier event, but is the first"
 
 
 def _against_receipt(events: Sequence[Event], head: str | None, count: int | None) -> Iterator[Problem]:
@@ -263,9 +263,9 @@ def _against_receipt(events: Sequence[Event], head: str | None, count: int | Non
     if count is not None and len(events) < count:
         yield Problem(f"{_numbers(len(events) + 1, count)} missing at the end: the receipt is for event {count}, {last}")
     elif head is not None and count is not None and head != (events[count - 1].digest if count else ""):
-        yield Problem(f"event {count} is not the one of the receipt: its digest is not {head}")
+        yield Problem(f"event {count} does not match the receipt: its hash is not {head}")
     elif head and count is None and all(event.digest != head for event in events):
-        yield Problem(f"no event has the digest of the receipt, {head}: {last}")
+        yield Problem(f"no event has the hash in the receipt, {head}: {last}")
 
 
 def _numbers(first: int, last: int) -> str:
@@ -280,28 +280,28 @@ def _plain(value: Any, where: str, room: int) -> Any:
     kind = type(value)
     if kind is str:
         if not value.isascii() and not _encodes(value):
-            raise EventError(f"`{where}` holds characters that are not text (half of a surrogate pair)")
+            raise EventError(f"`{where}` contains invalid Unicode (half of a surrogate pair)")
         return value
     if value is None or kind is bool:
         return value
     if kind is int:
         if value.bit_length() > MOST_BITS:
-            raise EventError(f"`{where}` is a whole number of more than {MOST_BITS} bits")
+            raise EventError(f"`{where}` is an integer of more than {MOST_BITS} bits")
         return value
     if kind is float:
         if value - value != 0.0:
             raise EventError(f"`{where}` is not a finite number")
         return value
     if room == 0:
-        raise EventError(f"`{where}` is nested more than {DEEPEST} deep")
+        raise EventError(f"`{where}` is nested more than {DEEPEST} levels deep")
     if kind in (list, tuple):
         return [_plain(item, where, room - 1) for item in value]
     if kind is dict or isinstance(value, Mapping):
         for key in value:
             if type(key) is not str or not (key.isascii() or _encodes(key)):
-                raise EventError(f"`{where}` has a key that is not a text: {key!r}")
+                raise EventError(f"`{where}` has a key that is not a string: {key!r}")
         return {key: _plain(item, key, room - 1) for key, item in value.items()}
-    raise EventError(f"`{where}` is a {kind.__name__}, which JSON does not have")
+    raise EventError(f"`{where}` is a {kind.__name__}, which JSON does not support")
 
 
 def _encodes(text: str) -> bool:
@@ -316,12 +316,12 @@ def _once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     made = dict(pairs)
     if len(made) != len(pairs):
         seen = [key for key, _ in pairs]
-        raise ValueError(f"the key `{next(key for key in seen if seen.count(key) > 1)}` stands twice")
+        raise ValueError(f"the key `{next(key for key in seen if seen.count(key) > 1)}` appears twice")
     return made
 
 
 def _no_constant(name: str) -> Any:
-    raise ValueError(f"`{name}` is not a number of JSON")
+    raise ValueError(f"`{name}` is not a valid JSON number")
 
 
 _READER = json.JSONDecoder(object_pairs_hook=_once, parse_constant=_no_constant)

@@ -97,7 +97,7 @@ def _today(case: CaseFile, today: Question) -> str:
     try:
         policy, verdict = judged(case.deployment, today, case.verdict.issuer)
     except SupportableError:
-        return "the documents of today say nothing about it"
+        return "no document covers this deployment"
     now = answer_by(verdict, today._replace(documents=()), policy.others, waivers=waivers_of(case.answer))
     return "" if now is None or now["status"] == case.answer["status"] else str(now["headline"])
 
@@ -138,7 +138,9 @@ def judge_environment(
         missing = () if level == "full" else tuple([one["text"] for one in answer["questions"]] + answer["not_covered"])
     if vouched and level in ("limited", "unsupported"):
         why = answer["headline"] if answer is not None else verdict.label
-        raise CaseError(f"nobody can vouch for `{deployment.name}`: {why}", None, "a person vouches for what is not known, not against it")
+        raise CaseError(
+            f"cannot vouch for `{deployment.name}`: {why}", None, "vouching can cover unknown facts, but cannot override known ones"
+        )
     snapshot = canonical(plain_of(deployment))
     digest = sha256(snapshot).hexdigest()
     # For the cluster service, trials say whether the issue appears in a fully supported environment, and no more.
@@ -165,11 +167,11 @@ def file_digest(path: Path) -> tuple[str, str]:
 def _bytes_of(path: Path) -> bytes:
     try:
         if path.stat().st_size > FILE_MOST:
-            hint = f"a case keeps files of up to {FILE_MOST // 1_000_000} MB; cut out the part that shows it"
-            raise UsageError(f"`{path}` is too large to be kept", None, hint)
+            hint = f"the limit is {FILE_MOST // 1_000_000} MB; attach only the relevant part"
+            raise UsageError(f"`{path}` is too large to attach", None, hint)
         return path.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "name the file that shows it") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "check the path of the file") from None
 
 
 def kept_files(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str], ...], dict[str, bytes]]:

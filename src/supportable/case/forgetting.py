@@ -26,7 +26,7 @@ def forget(log: Sequence[Event], numbers: Collection[int]) -> tuple[Removal, dic
     """Return what goes with the texts of some events (all where none is named), and what the event of the removal is to hold."""
     for number in numbers:
         if not 1 <= number <= len(log):
-            raise UsageError(f"there is no event {number}", None, "`supportable case show` numbers them")
+            raise UsageError(f"event {number} does not exist", None, "`supportable case show` lists the event numbers")
     chosen = [event for event in log if event.kind != REMOVAL and (not numbers or event.number in numbers)]
     apart = [event for event in chosen if event.salt]
     # Events that read as they were said again have an empty body already.

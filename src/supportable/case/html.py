@@ -18,7 +18,7 @@ from supportable.case.components import described
 from supportable.case.conduct import Next, Objected
 from supportable.case.events import REMOVED_TEXT, Event
 from supportable.case.evidence import Compared
-from supportable.case.rehearsal import ends_in_order
+from supportable.case.rehearsal import GAP_TITLES, ends_in_order
 from supportable.case.rehearsing import Rehearsed
 from supportable.case.relationships import FOLLOWED, relationships
 from supportable.case.rules import AGAINST, NOT_MET, NOT_PROVIDED, NOT_SHOWN
@@ -57,13 +57,13 @@ from supportable.trials.decision import Decision, Plan
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import Cited, answer, cited
 
-PLACES = (("now", "Now"), ("unclear", "Perhaps now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Over"))
+PLACES = (("now", "Now"), ("unclear", "Possibly now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Ended"))
 
 KIND_WORDS = {
-    AGAINST: "What is recorded is against the policy.",
-    NOT_SHOWN: "Nothing recorded shows that the conditions of the policy held.",
-    NOT_PROVIDED: "No clause of the policy allows it.",
-    NOT_MET: "A duty that was not done.",
+    AGAINST: "The record shows a breach of the policy.",
+    NOT_SHOWN: "The record does not show that the policy's conditions were met.",
+    NOT_PROVIDED: "No rule in the policy allows it.",
+    NOT_MET: "A duty was not fulfilled.",
 }
 
 _RELATION_TONES = {"known": "full", "ended": "unsupported", "missing": "unsupported", "not known": "open"}
@@ -171,7 +171,7 @@ class Report:
         silent = silent_parties(case, nexts, party)
         return self._case(
             "case/pages/next.html.jinja",
-            "Who may do what now",
+            "Required and allowed actions",
             case,
             nexts=shown,
             silent=silent,
@@ -187,7 +187,7 @@ class Report:
         parties = {one.objection.party for one in found}
         return self._case(
             "case/pages/conduct.html.jinja",
-            "Conduct under the policy",
+            "Compliance with the policy",
             case,
             groups=grouped(found),
             kind_words=KIND_WORDS,
@@ -218,7 +218,7 @@ class Report:
             sources_of(one.verdict, *one.others),
             shown.component,
             one.as_of,
-            title=f"{one.deployment.name}: what may happen if something breaks",
+            title=f"{one.deployment.name}: possible outcomes of a support case",
             one=one,
             found=one.rehearsal,
             shown=shown,
@@ -226,15 +226,16 @@ class Report:
             related=relationships(one.deployment, one.verdict, one.as_of),
             relation_tones=_RELATION_TONES,
             followed=FOLLOWED,
+            gap_titles=GAP_TITLES,
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
         """Return what the trials of each environment decide."""
-        return self._case("case/pages/reproduction.html.jinja", "What the trials decide", case, found=found, interval=interval)
+        return self._case("case/pages/reproduction.html.jinja", "Trial results", case, found=found, interval=interval)
 
     def plan(self, one: Plan) -> str:
         """Return how many trials a goal needs."""
-        return self._page("case/pages/plan.html.jinja", {}, title="Plan of a reproduction", plan=one)
+        return self._page("case/pages/plan.html.jinja", {}, title="Reproduction plan", plan=one)
 
 
 def _row(case: str, first: str, last: str, count: int, summary: Mapping[str, Any]) -> tuple[str, str, str, int, dict[str, Any]]:

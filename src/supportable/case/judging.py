@@ -17,6 +17,7 @@ from supportable.case.acts import duty_for
 from supportable.case.outcomes import with_outcome
 from supportable.case.rules import Duty
 from supportable.errors import CaseError, StoreError, UsageError
+from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
 from supportable.facts.snapshot import deployment_from
@@ -58,11 +59,11 @@ def judged(deployment: Deployment, question: Question, issuer: str, compiled: Se
     verdicts = judge_deployment(deployment, compiled)
     speaking = [one for one in verdicts if one.applies and (not issuer or one.issuer == issuer)]
     if not speaking:
-        whose = f" of {issuer}" if issuer else ""
+        whose = f" from {issuer_name(issuer)}" if issuer else ""
         raise CaseError(
-            f"no document{whose} says anything about `{deployment.name}`",
+            f"no document{whose} covers `{deployment.name}`",
             None,
-            "a case is run by a policy: `supportable check` shows what is known and what is missing",
+            "a case needs a policy that applies; run `supportable check` to see which facts are missing",
         )
     # A document that may apply, for all that is known, is no reason to ask whose policy is meant.
     applying = tuple(one for one in verdicts if one.applies)
@@ -73,7 +74,7 @@ def judged(deployment: Deployment, question: Question, issuer: str, compiled: Se
     if len(speaking) > 1:
         names = ", ".join(one.issuer for one in speaking)
         raise UsageError(
-            f"several issuers speak about `{deployment.name}`: {names}", None, "a case is with one of them: say which, with `--issuer`"
+            f"several vendors' policies apply to `{deployment.name}`: {names}", None, "choose the vendor of the case with `--issuer`"
         )
     chosen = speaking[0]
     others = tuple(one for one in compiled if one.pack.issuer != chosen.issuer and one.pack.issuer in involved)
@@ -155,7 +156,7 @@ def kept_deployment(store: Contents, digest: str) -> Deployment:
     try:
         return deployment_from(json.loads(store.content(digest)))
     except (ValueError, KeyError, TypeError):
-        raise StoreError("a deployment of this case is kept in a form that this version does not know") from None
+        raise StoreError("a deployment of this case is stored in a format that this version cannot read") from None
 
 
 def kept_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None) -> Policy:

@@ -233,7 +233,11 @@ class _Objection(_Draft):
         lacking = lacking[: self.room.reasons]
         if finding == NOT_SHOWN:
             return f"We have seen nothing to show that {', or that '.join(lacking) or 'this applied here'}, so {not_shown}"
-        return f"By our records, it is not the case that {lacking[0]}." if lacking else "By our records, its conditions do not hold here."
+        return (
+            f"According to our records, it is not the case that {lacking[0]}."
+            if lacking
+            else "According to our records, its conditions are not met."
+        )
 
     def _demand(self) -> str:
         if not self.refused:
@@ -242,7 +246,7 @@ class _Objection(_Draft):
             wanted = "resume troubleshooting" if self.refused == HELP else self.component.fill("assist us in working with {maker}")
         if self.due.finding == AGAINST:
             return f"Please confirm in writing that you will {wanted}."
-        return f"Please tell us its basis in writing, or else {wanted}."
+        return f"Please tell us its basis in writing, or otherwise {wanted}."
 
 
 _ASKED = {
@@ -295,9 +299,9 @@ class _Request(_Draft):
         if state.efforts == "failed":
             last = next(done for done in reversed(log.values()) if done.body.get("what") == "effort")
             if (count := len(ledger.efforts)) == 1:
-                yield last.number, f"One measure was tried without success{self.quoted(last.body['effort'])}."
+                yield last.number, f"One troubleshooting step was tried without success{self.quoted(last.body['effort'])}."
             else:
-                yield last.number, f"The last of {count} measures failed{self.quoted(last.body['effort'])}."
+                yield last.number, f"The last of {count} troubleshooting steps failed{self.quoted(last.body['effort'])}."
 
     def _next(self) -> Iterator[str]:
         """Yield what the customer is to do, and what the policy assures it of."""

@@ -190,7 +190,7 @@ def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
         yield f"The case was closed as {case.ledger.state.end}."
         return
     if kind in ("", OBJECTION):
-        yield "An objection is due once a demand or refusal of the vendor is recorded that its policy does not allow."
+        yield "An objection is due once the case records a demand or refusal that the vendor's policy does not allow."
     for one in (REFERRAL, REMOVAL, REPRODUCTION):
         if kind not in ("", one):
             continue
@@ -201,7 +201,7 @@ def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
                 subject = "It is also" if number else f"A {TITLES[one]} is"
                 yield one_line(case.component.fill(f"{subject} due once it is recorded that {way}."))
         elif kind:
-            why = "has no point any more" if rules else "is not provided for by the policy"
+            why = "is no longer needed" if rules else "is not provided for by the policy"
             yield one_line(case.component.fill(f"A {TITLES[one]} {why}."))
 
 

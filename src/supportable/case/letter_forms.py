@@ -100,5 +100,5 @@ class Form(NamedTuple):
 FORMS = {
     "text": Form("text", "txt", "text/plain", as_text),
     "markdown": Form("Markdown", "md", "text/markdown", as_markdown),
-    "eml": Form("a mail draft", "eml", "message/rfc822", as_mail),
+    "eml": Form("an email draft", "eml", "message/rfc822", as_mail),
 }

@@ -33,8 +33,8 @@ def person_from(text: str) -> Person:
     if not bracket and "@" not in line:
         return Person(first_words(line, 10))
     if len(address) > 254 or not _MAILBOX.fullmatch(address):
-        hint = "write `Name <name@example.org>`, or either part alone"
-        raise UsageError(f"`{first_words(address, 5)}` is not one mail address", None, hint)
+        hint = "use `Name <name@example.org>`, or only the name or the address"
+        raise UsageError(f"`{first_words(address, 5)}` is not a single email address", None, hint)
     return Person(first_words(name.strip().strip('"'), 10), address)
 
 

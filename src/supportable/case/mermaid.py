@@ -53,7 +53,7 @@ class Report:
 
 def _lines(shown: Diagram, name: str, issuer: str) -> Iterator[str]:
     yield "stateDiagram-v2"
-    yield f"    %% every course that the policy allows for {name}"
+    yield f"    %% every path that the policy allows for {name}"
     yield "    direction TB"
     yield from _group("case", shown, "    ")
     for stage in shown.stages:

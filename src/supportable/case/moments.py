@@ -21,10 +21,10 @@ _TIME = re.compile(r"(?:^|\s+(?:at\s+)?)(\d{1,2})[:.](\d{2})(?::\d{2})?$")
 _YEAR_FIRST = re.compile(r"(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})")
 _NUMBERS = re.compile(r"(\d{1,2})[-/.](\d{1,2})[-/.](\d{4})")
 _NAMED = re.compile(r"(?:(\d{1,2})(?:st|nd|rd|th|\.)?\s+([a-z]+)|([a-z]+)\s+(\d{1,2})(?:st|nd|rd|th)?),?(?:\s+(\d{4}))?")
-_HINT = "write for example 2026-11-25, `25 Nov 2026`, `yesterday`, each with a time behind it if you like: `yesterday 14:30`"
+_HINT = "use, for example, 2026-11-25, `25 Nov 2026` or `yesterday`, optionally with a time: `yesterday 14:30`"
 
 
-def day_typed(text: str, today: date, *, ahead: bool = True) -> str:
+def day_typed(text: str, today: date, *, ahead: bool = True, expected: str = "date") -> str:
     """Return the ISO date of a day that somebody typed: a weekday, or a day beyond New Year, lies `ahead`, or else behind.
 
     >>> day_typed("2 Dec 2026", date(2026, 12, 10)), day_typed("tomorrow", date(2026, 12, 10)), day_typed("13.12.2026", date(2026, 12, 10))
@@ -49,13 +49,13 @@ def day_typed(text: str, today: date, *, ahead: bool = True) -> str:
             return date(year, number, int(found[1] or found[4])).isoformat()
     except ValueError:
         pass  # such as the 31st of February
-    raise UsageError(f"`{text}` is not a date", None, _HINT)
+    raise UsageError(f"`{text}` is not a {expected}", None, _HINT)
 
 
 def _by_numbers(text: str, one: int, other: int, year: int) -> str:
     if one <= 12 and other <= 12 and one != other:
         both = " or ".join(date(year, month, day).strftime("%Y-%m-%d") for day, month in ((one, other), (other, one)))
-        raise UsageError(f"`{text}` may be two days", None, f"write {both}")
+        raise UsageError(f"`{text}` is ambiguous", None, f"use {both}")
     return date(year, other if other <= 12 else one, one if other <= 12 else other).isoformat()
 
 
@@ -78,16 +78,10 @@ def moment_typed(text: str, now: datetime) -> str:
     named = words[: clock.start()] if clock else text
     try:
         at = time(int(clock[1]), int(clock[2])) if clock else time()
-        return _utc(
-            datetime.combine(
-                date.fromisoformat(day_typed(named, now.date(), ahead=False) if named.strip() else now.date().isoformat()), at
-            ),
-            now,
-        )
+        day = date.fromisoformat(day_typed(named, now.date(), ahead=False, expected="time")) if named.strip() else now.date()
+        return _utc(datetime.combine(day, at), now)
     except (ValueError, OverflowError, OSError):
         raise UsageError(f"`{text}` is not a time", None, _HINT) from None
-    except UsageError as error:
-        raise UsageError(error.message.replace("not a date", "not a time"), None, error.hint) from None
 
 
 def local_time(at: str) -> str:

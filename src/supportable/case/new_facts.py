@@ -32,7 +32,7 @@ def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
     left = {item_key("nodes", one.name) for one in new.listing("nodes").items}
     gone = [one.name for one in old.listing("nodes").items if item_key("nodes", one.name) not in left]
     if gone:
-        values.append(f"no longer among the nodes: {', '.join(gone)} (a list of only some nodes says `partial: true` and `items:`)")
+        values.append(f"nodes no longer listed: {', '.join(gone)} (to list only some nodes, use `partial: true` and `items:`)")
     return tuple(values)
 
 
@@ -43,10 +43,10 @@ def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
         field, _, value = (part.strip() for part in fact.partition("="))
         if field not in FIELDS:
             near = nearest(field, FIELDS)
-            hint = f"did you mean `{near}`?" if near else "`supportable facts --fields WORD` finds one"
-            raise UsageError(f"there is no file `{fact}`, and no field `{field}`", None, hint)
+            hint = f"did you mean `{near}`?" if near else "search the fields with `supportable facts --fields WORD`"
+            raise UsageError(f"`{fact}` is not a file, and `{field}` is not a field", None, hint)
         if not value:
-            raise UsageError(f"`{field}` has no value", None, f"write {field}=VALUE")
+            raise UsageError(f"`{field}` has no value", None, f"use {field}=VALUE")
         *groups, last = field.split(".")
         reduce(lambda inner, group: inner.setdefault(group, {}), groups, tree)[last] = value
     if "release" in tree.get("workload", ()) and isinstance(product := deployment.values.get("workload.product"), str):
@@ -55,7 +55,7 @@ def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
     for listing in tree.keys() & LISTINGS:
         items = [{"name": one.name, **tree[listing]} for one in deployment.listing(listing).items]
         if not items:
-            raise UsageError(f"the case knows no {listing} to say that of", None, "name them in a deployment file")
+            raise UsageError(f"the case has no {listing} to apply this to", None, "list them in a deployment file")
         tree[listing] = {"partial": True, "items": items}
     return _read(deployment, tree)
 
@@ -65,8 +65,8 @@ def component_given(name: str, kind: str = "", maker: str = "") -> Component:
     found = component_named(name, kind=kind, maker=maker)
     if found is None:
         kinds = ", ".join(known.id for known in component_kinds())
-        problem = f"`{kind}` is no kind of component" if kind else f"`{name}` is no known product or kind of component"
-        raise UsageError(problem, None, f"say what it is with `--kind KIND --maker NAME`; kinds: {kinds}")
+        problem = f"`{kind}` is not a kind of component" if kind else f"`{name}` is not a known product or kind of component"
+        raise UsageError(problem, None, f"describe it with `--kind KIND --maker NAME`; kinds: {kinds}")
     return found
 
 
@@ -93,7 +93,7 @@ def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Componen
         found = _among(components_of(deployment, issuer), suspect)
         if found is None:
             name = suspect if isinstance(suspect, str) else suspect.name
-            raise UsageError(f"`{name}` is no third party's component in a case with {issuer_name(issuer)}", None, "leave it out")
+            raise UsageError(f"`{name}` is not a third-party component in a case with {issuer_name(issuer)}", None, "omit it")
         ids.append(found.id)
     return list(dict.fromkeys(ids))
 

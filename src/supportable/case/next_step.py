@@ -84,7 +84,7 @@ def _quoted(text: str) -> str:
 
 
 def _act(party: str, act: str, component: Component) -> Step:
-    number = ' "its number"' if act == "engage-vendor" else ""
+    number = ' "ticket number"' if act == "engage-vendor" else ""
     return Step(party, act_words(act, component), f"act CASE {party} {act}{number}")
 
 
@@ -113,7 +113,7 @@ def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Standing]) -> 
         return Step(PROVIDER, "close the case: the issue is resolved", "close CASE --end resolved")
     refused = not ledger.came_back and bool({(PROVIDER, "refuse-help"), (PROVIDER, "end-help")} & state.done)
     if (refused or state.related == "no") and not state.vendor and not objections(duties, state, PROVIDER, "end-help"):
-        why = "help was refused" if refused else "the issue is not about the workload"
+        why = "help was refused" if refused else "the issue is not related to the application"
         return _owed(now) or Step(PROVIDER, f"close the case: {why}", "close CASE --end unresolved")
     return None
 
@@ -138,7 +138,7 @@ def _reproduction(ledger: Ledger) -> Step | None:
         return None
     if state.without == "gone" and state.attribution != "shown":
         found = f"the issue does not appear without {name}"
-        return _attribution(f"{found}: do you believe that it is the cause?", "shown", found)
+        return _attribution(f"{found}: do you believe it is the cause?", "shown", found)
     if state.without == "appears" and state.attribution != "unrelated":
         found = f"the issue also appears without {name}"
         return _attribution(f"{found}: is it ruled out?", "unrelated", found)
@@ -159,23 +159,23 @@ def _with_vendor(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
     if referred and (replied is None or replied.answer == "accepted"):
         owed = _owed(now)
         if owed == engage:
-            return engage._replace(party=PROVIDER, words=f"{component.vendor} has the case: is the customer in touch with it?")
+            return engage._replace(party=PROVIDER, words=f"{component.vendor} has the case: is the customer in contact with them?")
         return owed or Step(PROVIDER, f"close the case: {component.vendor} has taken over", "close CASE --end referred")
     if replied is None or replied.answer != "accepted":
         vendor = replied.party if replied is not None else vendor
-        return Step(vendor, "say whether it takes the case", f"reply CASE {vendor} accepted --number NUMBER")
+        return Step(vendor, "confirm whether it accepts the case", f"reply CASE {vendor} accepted --number NUMBER")
     command = f'record CASE effort "what the vendor did" --by {replied.party} --outcome resolved'
-    return _referral(state, now) or Step(replied.party, "find the cause on its side", command, until=replied.until)
+    return _referral(state, now) or Step(replied.party, "investigate the cause", command, until=replied.until)
 
 
 def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence[Standing]) -> Step | None:
     """Return what decides whether help is owed; an open question holds up nobody who owes help anyway, or has begun to help."""
     if state.related == "unknown":
-        return Step(CUSTOMER, "is the issue related to the workload?", "record CASE related yes")
+        return Step(CUSTOMER, "is the issue related to the application?", "record CASE related yes")
     if answer is None or state.removal != "none":
         return None
     if answer["status"] == NOT_SUPPORTED:
-        return Step(CUSTOMER, "bring the deployment to what is supported, and send new evidence", "evidence CASE PATH")
+        return Step(CUSTOMER, "change the deployment to a supported configuration and send new evidence", "evidence CASE PATH")
     is_owed = any((one.clause.party, one.clause.act, one.clause.modality) == (PROVIDER, HELP, "must") for one in now)
     if answer["status"] == OPEN and answer["questions"] and not is_owed and (PROVIDER, HELP) not in state.done:
         asked = answer["questions"][0]
@@ -205,7 +205,7 @@ def _under_way(ledger: Ledger, duties: Sequence[Duty]) -> Step | None:
     if state.removal == "done" and max(ledger.shown.get("efforts", 0), ledger.shown.get("without", 0)) <= ledger.shown.get("removal", 0):
         return _effort(f"does the issue still appear without {name}?", f"without {name}")
     if state.attribution in ("suspected", "shown") and not state.basis:
-        return _attribution(f"what points to {name}?", state.attribution, "what points to it")
+        return _attribution(f"what evidence points to {name}?", state.attribution, "what points to it")
     depends = any("known-issue" in one.clause.when for one in standings(duties, state) if one.applies is TRUE)
     if depends and "known_issue" not in ledger.shown and state.attribution == "unknown":
         return Step(PROVIDER, "is this a known issue?", "record CASE known-issue no")
@@ -252,12 +252,12 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
     """Return the next step of looking for the cause; a suspicion is asked for only where a clause makes something of it."""
     state, component = ledger.state, ledger.component
     if state.reproduction == "undecided":
-        words = "try again in the laboratory: the trials have not decided"
+        words = "run more trials in the lab: the result is not conclusive yet"
         return Step(PROVIDER, words, "trial CASE PATH --role reference --outcome not-appeared")
     if ledger.came_back:
-        return _effort("the case is back with you: what is tried next, and does it help?")
+        return _effort("the case is back with you: what did you try next, and did it help?")
     if state.efforts == "none":
-        return _effort("what was tried already, and did it help?")
+        return _effort("what has been tried so far, and did it help?")
     acts = {one.clause.act for one in standings(duties, state) if one.applies is TRUE}
     if state.attribution == "unknown" and acts & {
         "request-removal",
@@ -270,4 +270,4 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
     waits = any(one.lacking == (("incompatibility-believed", FALSE),) for one in standings(duties, state) if one.applies is TRUE)
     if state.attribution == "suspected" and waits:
         return _attribution(f"is {component.name} shown to be the cause?", "shown", "what shows it")
-    return _effort("what else was tried, and did it help?")
+    return _effort("what else has been tried, and did it help?")

@@ -90,14 +90,14 @@ def _as_duty(finding: Finding, means: Meaning) -> Clause:
     if finding.outcome == "true":
         # The words of one requirement that is met promise no help: they are not quoted as if they did.
         citation = clause.citation._replace(words="[one of the requirements that are met]")
-        return clause._replace(says='owes help because it supports the deployment (our reading of "supported")', citation=citation)
+        return clause._replace(says='must help because it supports the deployment (our reading of "supported")', citation=citation)
     if means.act == HELP:
-        return clause._replace(says="helps as far as this grade of support goes")
+        return clause._replace(says="helps within the limits of this support level")
     # The rule's own sentence states what is required: the opposite of the reason.
     return clause._replace(says=matter_of(finding.clause, finding.pack, finding.explainer.deployment))
 
 
-_GOES_ON = "goes on troubleshooting after the removal that it asked for (our reading)"
+_GOES_ON = "continues troubleshooting after the removal that it requested (our reading)"
 
 
 def _unsaid(duties: Sequence[Duty]) -> tuple[Duty, ...]:
@@ -106,7 +106,9 @@ def _unsaid(duties: Sequence[Duty]) -> tuple[Duty, ...]:
     made = []
     ending = next((one for one in own if one.clause.act == HELP and "incompatibility-believed" in one.clause.until), None)
     if ending and not any(one.clause.act == one.component.referral and "incompatibility-believed" in one.clause.when for one in own):
-        says = "may refer the customer to the maker once its help has ended (our reading: the text names no referral)"
+        says = (
+            "may refer the customer to the component's vendor once its help has ended (our reading: the text does not mention a referral)"
+        )
         made.append(_after(ending, "may", ending.component.referral, ("incompatibility-believed",), says))
     asking = next((one for one in own if one.clause.act == "request-removal"), None)
     if asking and not any("removal-done" in one.clause.when for one in own):

@@ -235,7 +235,7 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
         *([kept["overall"]["headline"]] if kept and kept["overall"]["status"] != kept["status"] else []),
         f"Policy: {case.opening['issuer']}, {level}: {kept['headline'] if kept else case.verdict.label}",
         *(_referred(one) for one in packet.referrals),
-        "Happened:",
+        "History:",
         *(f"- {utc(event.body['when'])}: {event_words(event)}" for event in events),
         "Facts, trials and duties: packet.html and packet.json.",
     ]
@@ -347,10 +347,10 @@ def describe(packet: Packet, output: str, names: Mapping[str, int], form: str) -
     replaced = ", ".join(counted(count, kind) for kind, count in sorted(names.items()))
     lines = [
         f"{output}: case {packet.case.id} for {_recipient(packet)}",
-        "  without secrets and names the verdict is unchanged",
+        "  redaction did not change the verdict",
         f"  names replaced: {replaced or 'none'}",
-        f"  left out: {counted(left_out, 'fact')} that no clause and no trial reads, {counted(packet.events_left_out, 'event')} of others",
-        f"  to be filled in tsanet.json: {', '.join(_to_fill(packet))}",
-        "  read packet.html before you send it: people may have typed names that no evidence holds",
+        f"  omitted: {counted(left_out, 'fact')} that no rule or trial uses, {counted(packet.events_left_out, 'event')} about others",
+        f"  fields to complete in tsanet.json: {', '.join(_to_fill(packet))}",
+        "  read packet.html before you send it: free text may contain names that were not recognised",
     ]
     return "\n".join(lines) + "\n"

@@ -58,7 +58,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
         duties = owed_after_removal(duties, case.duties)
     after = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), policy=policy)
     if after.ledger.state != case.ledger.state or _unworded(after.duties) != _unworded(case.duties):
-        raise CaseError("without secrets and names the case would come to something else; nothing was written", None, _HINT)
+        raise CaseError("redaction would change the state of the case; nothing was written", None, _HINT)
     gone = struck(log)
     shown = tuple(
         event
@@ -84,7 +84,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     return made._replace(members=tuple(packet_files.members(made, shown)))
 
 
-_HINT = "this is a defect; `--keep-names` may avoid it until it is mended"
+_HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 
 def _rules(case: CaseFile, policy: Policy) -> Rules:
@@ -129,7 +129,7 @@ def _same_verdict(case: CaseFile, redaction: Redaction, kept: frozenset[str], si
         redacted = redact_deployment(case.deployment, redaction, kept, parties)
         if same_findings(case.verdict, _judged(redacted, policy)):
             return redacted
-    raise CaseError("without secrets and names the deployment would be judged differently; nothing was written", None, _HINT)
+    raise CaseError("redaction would change the verdict; nothing was written", None, _HINT)
 
 
 def _concerns(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> bool:

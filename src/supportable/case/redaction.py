@@ -313,7 +313,7 @@ def _item(listing: str, item: Item, redaction: Redaction, kept: frozenset[str]) 
 def _listing(listing: Listing, items: tuple[Item, ...], redaction: Redaction) -> Listing:
     sources = tuple(dict.fromkeys(map(redaction.source, listing.sources)))
     if len(items) < len(listing.items):
-        return Listing(items=items, complete=False, reason="what concerns other parties was left out for this recipient", sources=sources)
+        return Listing(items=items, complete=False, reason="entries about other parties were omitted for this recipient", sources=sources)
     return Listing(items=items, complete=listing.complete, reason=redaction.text(listing.reason), sources=sources)
 
 

@@ -130,7 +130,7 @@ def _findings(state: State, component: Component) -> Iterator[Transition]:
             yield Transition(Move(kind="effort", party=_ANYONE, what=outcome, words=words), state._replace(efforts=outcome))
     if state.related == "unknown":
         for answer in ("yes", "no"):
-            words = f"the issue is found {'related' if answer == 'yes' else 'not related'} to the workload"
+            words = f"the issue is found to be {'related' if answer == 'yes' else 'not related'} to the application"
             yield Transition(Move(kind="related", party=_ANYONE, what=answer, words=words), state._replace(related=answer))
     if ("support-provider", "reproduce-issue") in state.done and state.reproduction in ("none", "undecided"):
         for outcome in ("reproduced", "not-reproduced"):
@@ -146,7 +146,7 @@ def _asked_about(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     """Yield the findings that only some policies ask about; for the others they would only multiply the states."""
     conditions = {name for one in duties for name in (*one.clause.when, *one.clause.until)}
     if "known-issue" in conditions and not state.known_issue:
-        move = Move(kind="known-issue", party="support-provider", what="yes", words="the issue is recognised as a known one")
+        move = Move(kind="known-issue", party="support-provider", what="yes", words="the issue is recognised as a known issue")
         yield Transition(move, state._replace(known_issue=True))
     is_tried = (CUSTOMER, REPRODUCE) in state.done or (state.removal == "done" and "gone-without-component" in conditions)
     if state.without == "requested" or (state.without == "none" and is_tried):
@@ -237,6 +237,10 @@ class Gap(NamedTuple):
     why: str
     course: tuple[Transition, ...]
     clauses: tuple[Clause, ...]
+
+
+GAP_TITLES = {"silent vendor": "vendor's policy unknown", "circle": "circular referral"}
+"""Headings for the kinds of gap whose JSON value does not explain itself."""
 
 
 class Worst(NamedTuple):
@@ -330,11 +334,11 @@ def _untended(found: Exploration, duties: Sequence[Duty], states: Sequence[State
             continue
         doable = (one.clause for one in now if one.truth is TRUE and one.clause.modality in _DOABLE)
         pointing = tuple(clause for clause in doable if clause.act in _POINTING or refers_to_vendor(clause.act))
-        why = "no text has any party troubleshoot the issue" + (" any longer" if found.course(state) else "")
+        why = "no policy requires any party to troubleshoot the issue" + (" any longer" if found.course(state) else "")
         if not help_clauses and pointing:
-            why = "no text has any party troubleshoot the issue, and what is in force points to another party"
+            why = "no policy requires any party to troubleshoot the issue, and the rules in effect point to another party"
         elif not help_clauses:
-            why = "no text says who troubleshoots the issue (for a fully supported deployment this may go without saying)"
+            why = "no policy states who troubleshoots the issue (for a fully supported deployment this may go without saying)"
         return Gap(kind="no one troubleshoots", why=why, course=found.course(state), clauses=help_clauses or pointing)
     return None
 
@@ -344,7 +348,7 @@ def _no_liaison(found: Exploration, duties: Sequence[Duty], states: Sequence[Sta
         own = [one for one in standings(duties, state) if one.truth is TRUE and one.clause.act == "act-as-primary-liaison"]
         refusing = tuple(one.clause for one in own if one.clause.modality in ("must-not", "should-not"))
         if refusing and len(refusing) == len(own):
-            why = "another vendor is involved, and no text makes any party the primary liaison"
+            why = "another vendor is involved, and no policy makes any party the primary liaison"
             return Gap(kind="no primary liaison", why=why, course=found.course(state), clauses=refusing)
     return None
 
@@ -355,13 +359,13 @@ def _referrals(found: Exploration, duties: Sequence[Duty], states: Sequence[Stat
     to_vendor, back = found.component.referral, "refer-to-support-provider"
     referred = next((state for state in states if _has_done(state, to_vendor)), None)
     if referred is not None and found.component.party not in speaking:
-        why = f"the customer is sent to {found.component.vendor}, and no document of that vendor is among the policies"
+        why = f"the customer is referred to {found.component.vendor}, whose support policy is not in the packs"
         yield Gap(kind="silent vendor", why=why, course=found.course(referred), clauses=sent[to_vendor])
     both = next((state for state in states if _has_done(state, to_vendor) and _has_done(state, back)), None)
     if both is not None:
         yield Gap(
             kind="circle",
-            why="each party's text sends the customer to the other",
+            why="each party's policy refers the customer to the other",
             course=found.course(both),
             clauses=(*sent[to_vendor], *sent[back]),
         )

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from supportable.answer.sentences import day_in_words
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known
 from supportable.facts.third_party import components_of
-from supportable.pages.words import printable
 from supportable.policy.clauses import VENDORS
 from supportable.policy.products import cluster_service
 from supportable.verdict.judge import Finding, Verdict
@@ -71,15 +71,15 @@ def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relat
 def _relationship(party: str, ends: list[str] | None, complete: bool, as_of: str) -> Relationship:
     if ends is None:
         if complete:
-            return Relationship(party=party, state="missing", until="", words="no contract: it is not among those that were listed")
-        return Relationship(party=party, state="not known", until="", words="not known whether there is a contract")
+            return Relationship(party=party, state="missing", until="", words="no contract is listed")
+        return Relationship(party=party, state="not known", until="", words="no information about a contract")
     lasting = [end for end in ends if not end or end >= as_of]
     until = max(ends)
     if not lasting:
-        return Relationship(party=party, state="ended", until=until, words=f"the contract ended on {printable(until)}, before {as_of}")
+        return Relationship(party=party, state="ended", until=until, words=f"the contract ended on {day_in_words(until)}")
     if until and until >= as_of:
-        return Relationship(party=party, state="known", until=until, words=f"a contract, until {printable(until)}")
-    return Relationship(party=party, state="known", until="", words="a contract; until when is not known")
+        return Relationship(party=party, state="known", until=until, words=f"contract valid until {day_in_words(until)}")
+    return Relationship(party=party, state="known", until="", words="a contract exists; its end date is unknown")
 
 
 def _recommends_contracts(one: Finding) -> bool:
@@ -89,5 +89,5 @@ def _recommends_contracts(one: Finding) -> bool:
 FOLLOWED = {
     "true": "followed",
     "false": "not followed",
-    "unknown": "not known whether followed: write `contracts:` in a deployment file",
+    "unknown": "unknown: list your contracts under `contracts:` in a deployment file",
 }

@@ -71,8 +71,8 @@ def run_lab_for_case(
     goal, was = lab.goal, case.ledger.goal
     if goal != was and case.ledger.state.reproduction != "none":
         then = ", ".join(f"{part}: {getattr(was, part):g}" for part in Goal._fields)
-        message = f"the goal of `{lab.name}` is not the one that the trials of case `{name}` were begun with"
-        raise CaseError(message, None, f"write `goal: {{{then}}}` into the lab file")
+        message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
+        raise CaseError(message, None, f"set `goal: {{{then}}}` in the lab file")
     if goal != was:
         details = {part: getattr(goal, part) for part in Goal._fields}
         case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=details), now(), None, beside)

@@ -70,9 +70,11 @@ def _believed(state: State) -> Truth:
 CONDITION_OF: dict[str, CaseCondition] = {
     "case-open": CaseCondition(lambda state: truth_of(state.is_open), "that a case is open"),
     "issue-related-to-workload": CaseCondition(
-        lambda state: {"yes": TRUE, "no": FALSE}.get(state.related, UNKNOWN), "that the issue is related to the workload"
+        lambda state: {"yes": TRUE, "no": FALSE}.get(state.related, UNKNOWN), "that the issue is related to the application"
     ),
-    "incompatibility-believed": CaseCondition(_believed, "the attribution `shown`, with the basis of that belief"),
+    "incompatibility-believed": CaseCondition(
+        _believed, "that {component} is believed to be the cause, and why (`attribution shown --basis TEXT`)"
+    ),
     "cause-being-determined": CaseCondition(
         lambda state: truth_of(state.is_open and state.attribution in ("unknown", "suspected")), "that the cause is not known"
     ),
@@ -86,10 +88,10 @@ CONDITION_OF: dict[str, CaseCondition] = {
     ),
     "less-drastic-efforts-failed": CaseCondition(
         lambda state: {"failed": TRUE, "resolved": FALSE}.get(state.efforts, UNKNOWN),
-        "less drastic efforts, all with their outcome, none of which resolved the issue",
+        "the less drastic efforts and their outcomes, none of which resolved the issue",
     ),
     "reasonable-basis": CaseCondition(
-        _reasonable_basis, "the attribution `suspected` (or `shown`), with its basis: why {component} may be the cause"
+        _reasonable_basis, "that {component} may be the cause, and why (`attribution suspected --basis TEXT`)"
     ),
     "removal-not-done": CaseCondition(
         lambda state: {"declined": TRUE, "suggested": UNKNOWN, "requested": UNKNOWN}.get(state.removal, FALSE),
@@ -102,7 +104,7 @@ CONDITION_OF: dict[str, CaseCondition] = {
         lambda state: TRUE if state.changed else UNKNOWN, "that a major component of the cluster was changed or updated"
     ),
     "known-issue": CaseCondition(lambda state: truth_of(state.known_issue), "that it is a known issue"),
-    "component-ruled-out": CaseCondition(lambda state: truth_of(state.attribution == "unrelated"), "the attribution `unrelated`"),
+    "component-ruled-out": CaseCondition(lambda state: truth_of(state.attribution == "unrelated"), "that {component} was ruled out"),
     "reproduction-requested": CaseCondition(lambda state: truth_of(state.without == "requested"), "the request for a reproduction"),
     "appears-without-component": CaseCondition(lambda state: truth_of(state.without == "appears"), "the result of the reproduction"),
     "gone-without-component": CaseCondition(lambda state: truth_of(state.without == "gone"), "the result of the reproduction"),
@@ -223,7 +225,7 @@ def objections(duties: Iterable[Duty], state: State, party: str, act: str, compo
 def _forbidden(one: Standing) -> str:
     verb = "must" if one.clause.modality == "must-not" else "should"
     rule = f"the {one.clause.party.replace('-', ' ')} {verb} not {act_words(one.clause.act, one.component)}"
-    return rule if one.truth is TRUE else f"{rule}, if the clause applies: {_lacks(one)}"
+    return rule if one.truth is TRUE else f"{rule}, if the rule applies: {_lacks(one)}"
 
 
 def _denied(own: list[Standing], party: str, act: str, denied: str) -> list[Objection]:
@@ -236,7 +238,7 @@ def _denied(own: list[Standing], party: str, act: str, denied: str) -> list[Obje
             act=act,
             clause=one.clause,
             why=f"the {party.replace('-', ' ')} {one.clause.says}"
-            + ("" if one.truth is TRUE else f"; not known to be in force: {_lacks(one)}"),
+            + ("" if one.truth is TRUE else f"; the rule is not known to be in effect: {_lacks(one)}"),
         )
         for one in owed
         if one.truth is not FALSE
@@ -257,20 +259,20 @@ def _unpermitted(own: list[Standing], state: State, party: str, act: str, known:
     offered = [one for one in offered if one.truth is TRUE] or offered
     if offered and not any((party, other) in state.done for other in known.instead):
         return [
-            Objection(NOT_PROVIDED, party, act, one.clause, f"what the policy offers is to {act_words(one.clause.act, component)}")
+            Objection(NOT_PROVIDED, party, act, one.clause, f"the policy's alternative is to {act_words(one.clause.act, component)}")
             for one in offered
         ]
     if offered or known.denies:
         return []
-    return [Objection(NOT_PROVIDED, party, act, None, f"no clause lets the {party.replace('-', ' ')} {act_words(act, component)}")]
+    return [Objection(NOT_PROVIDED, party, act, None, f"no rule allows the {party.replace('-', ' ')} to {act_words(act, component)}")]
 
 
 def _lacks(one: Standing) -> str:
     """Return in words what keeps a clause from being in force."""
     if one.ended:
-        return "its end condition holds"
-    parts = [f"by what is recorded it is not so that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is FALSE]
-    parts += [f"nothing recorded shows that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is UNKNOWN]
+        return "the rule no longer applies at this stage"
+    parts = [f"according to the record, it is not true that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is FALSE]
+    parts += [f"the record does not show that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is UNKNOWN]
     if one.applies is UNKNOWN:
-        parts.append("it is not known whether the clause applies to this deployment")
-    return one.component.fill("; ".join(parts)) or "it is not known whether its end condition holds"
+        parts.append("it is not known whether the rule applies to this deployment")
+    return one.component.fill("; ".join(parts)) or "it is not known whether the rule still applies at this stage"

@@ -178,7 +178,7 @@ def draw(one: Diagram) -> Drawing:
 def _box(stage: str, grid: _Grid, one: Diagram) -> Box:
     x, y = grid.middle(stage)
     rank = ENDS.index(stage) if stage in ENDS else -1
-    below = "" if rank < 0 else {0: "best end", len(ENDS) - 1: "given up"}.get(rank, f"end {rank + 1} of {len(ENDS)}")
+    below = "" if rank < 0 else {0: "best outcome", len(ENDS) - 1: "withdrawn"}.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
     return Box(
         stage=stage,
         x=x,

@@ -25,7 +25,7 @@ _LABELS = {
     "open": "opened",
     "unrelated": "{noun} not the cause",
     "suspected": "{noun} suspected",
-    "believed": "{noun} believed the cause",
+    "believed": "{noun} believed to be the cause",
     "not reproduced": "not reproduced {where}",
     "reproduced": "reproduced {where}",
     "removal suggested": "removal suggested",
@@ -37,7 +37,7 @@ _LABELS = {
     "closed: resolved": "resolved without removal",
     "closed: resolved after removal": "resolved after removal",
     "closed: referred, vendor engaged": "referred, vendor engaged",
-    "closed: referred, no vendor engaged": "referred, nobody engaged",
+    "closed: referred, no vendor engaged": "referred, vendor not engaged",
     "closed: withdrawn": "withdrawn by the customer",
 }
 

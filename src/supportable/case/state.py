@@ -225,7 +225,7 @@ class StateSoFar:
             self.arrivals.setdefault(before.event, done.number)
         if reply.answer == "information":
             own = reply.party == self.component.party and self.component.maker
-            text = f"{self.component.maker if own else 'the ' + reply.party.replace('-', ' ')} what it asks for"
+            text = f"{self.component.maker if own else 'the ' + reply.party.replace('-', ' ')} the information it requested"
             text += f" ({done.body['text']})" if done.body["text"] else ""
             self.requests[done.number] = Request(
                 number=done.number, party="support-provider", text=text, until=reply.until, when=done.when, by=reply.party

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from supportable.answer.sentences import day_in_words
 from supportable.case import brief
 from supportable.case.acts import act_words
 from supportable.case.casework import CaseFile, Verified
@@ -16,7 +17,7 @@ from supportable.case.components import described
 from supportable.case.conduct import Next, Objected
 from supportable.case.events import REMOVED_TEXT, Event
 from supportable.case.evidence import Compared
-from supportable.case.rehearsal import Transition, Worst
+from supportable.case.rehearsal import GAP_TITLES, Transition, Worst
 from supportable.case.rehearsing import Rehearsed
 from supportable.case.relationships import FOLLOWED, relationships
 from supportable.case.rules import Standing
@@ -42,6 +43,7 @@ from supportable.case.words import (
     together,
     wanting,
 )
+from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.pages.words import counted, filled, printable
 from supportable.policy.clauses import VENDORS, Clause, Pack
@@ -62,12 +64,12 @@ def _heading(case: CaseFile, local: Local, width: int) -> Iterator[str]:
     opening, state = case.opening, case.ledger.state
     yield from filled(f"{case.id}: {printable(opening['title'])}", width, 0, 2)
     end = closed_by(case.log)
-    status = f"closed as {state.end} on {local(end.body['when'])}" if end is not None else f"open, since {local(opening['when'])}"
+    status = f"closed as {state.end} on {local(end.body['when'])}" if end is not None else f"open since {local(opening['when'])}"
     yield from filled(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
     if case.answer is not None:
         yield from brief.answer_lines(case.answer, opening["issuer"], width)
     else:
-        yield from filled(f"{opening['issuer']}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
+        yield from filled(f"{issuer_name(opening['issuer'])}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
     yield from brief.component_lines(case, width)
 
 
@@ -83,9 +85,9 @@ def _about(case: CaseFile, width: int) -> Iterator[str]:
         if said and said != "normal":
             yield from filled(f"{what}: {printable(said)}", width, 2, 4)
     if replied is not None and replied.number:
-        yield from filled(f"number at {the_party(replied.party, '', case.component)}: {printable(replied.number)}", width, 2, 4)
+        yield from filled(f"ticket at {the_party(replied.party, '', case.component)}: {printable(replied.number)}", width, 2, 4)
     if replied is not None and replied.engineer:
-        yield from filled(f"engineer there: {printable(replied.engineer)}", width, 2, 4)
+        yield from filled(f"their engineer: {printable(replied.engineer)}", width, 2, 4)
 
 
 def _before(case: CaseFile, event: Event, width: int) -> Iterator[str]:
@@ -96,11 +98,11 @@ def _before(case: CaseFile, event: Event, width: int) -> Iterator[str]:
     same = [one for one in case.log[:-1] if one.kind == "acted" and one.number not in gone]
     earlier = [one.number for one in same if all(one.body.get(key) == event.body.get(key) for key in ("party", "act", "component"))]
     if earlier:
-        undo = f'`supportable case correct {case.id} {event.number} --why "..."` takes it back'
-        yield from filled(f"event {earlier[-1]} says the same already; {undo}", width, 2, 4)
+        undo = f'to undo this one: `supportable case correct {case.id} {event.number} --why "..."`'
+        yield from filled(f"event {earlier[-1]} already records the same action; {undo}", width, 2, 4)
 
 
-_PLACES = {"now": "now", "unclear": "perhaps now", "not_yet": "not yet", "ended": "ended"}
+_PLACES = {"now": "now", "unclear": "possibly now", "not_yet": "not yet", "ended": "ended"}
 
 
 def _party(case: CaseFile, one: Next, width: int) -> Iterator[str]:
@@ -110,9 +112,9 @@ def _party(case: CaseFile, one: Next, width: int) -> Iterator[str]:
             clause = standing.clause
             yield from filled(f"{title}: {duty_sentence(clause, issuer, case.component)}", width, 2, 4)
             if place == "now" and standing.done:
-                yield from filled("(this was done)" if "not" in clause.modality else "(has done so)", width, 4, 4)
+                yield from filled("(this was done anyway)" if "not" in clause.modality else "(done)", width, 4, 4)
             elif place == "ended":
-                yield from filled(f"since: {ended_by(standing)}", width, 4, 6)
+                yield from filled(f"because: {ended_by(standing)}", width, 4, 6)
             elif place != "now":
                 yield from _wanting(standing, missing, width)
             yield from _quotation(clause, packs, width, 4, duty_sentence(clause, issuer, case.component))
@@ -155,7 +157,7 @@ def _relationships(one: Rehearsed, width: int) -> Iterator[str]:
         yield from filled(f"recommended: {finding.clause.says} ({FOLLOWED.get(finding.outcome, finding.outcome)})", width, 2, 4)
         yield from _quotation(finding.clause, packs, width, 4)
     if not found.recommended:
-        yield "  no clause recommends any"
+        yield "  no rule recommends a support contract"
 
 
 def _worst(one: Worst | None, condition: str, component: Component, width: int) -> Iterator[str]:
@@ -163,13 +165,13 @@ def _worst(one: Worst | None, condition: str, component: Component, width: int) 
         yield ""
         yield from filled(f"Worst outcome if the customer {condition}: {one.end}", width, 0, 2)
         for clause in one.neglected:
-            yield from filled(f"left undone: {duty_sentence(clause, '', component)} ({clause.id})", width, 2, 4)
+            yield from filled(f"not done: {duty_sentence(clause, '', component)} ({clause.id})", width, 2, 4)
         yield from course_lines(one.course, width, 2, component)
 
 
 def _environment(environment: Environment, decision: Decision, width: int) -> Iterator[str]:
     level = environment.level or "undecided"
-    yield from filled(f"{printable(environment.name)} ({environment.role}, judged {level})", width, 0, 2)
+    yield from filled(f"{printable(environment.name)} ({environment.role}, support level: {level})", width, 0, 2)
     for text in decided(environment, decision):
         yield from filled(text, width, 2, 4)
 
@@ -185,8 +187,8 @@ class Report:
         """Return all cases, a paragraph each."""
         lines = [line for row in rows for line in brief.row_lines(row.case, row.summary, today, self.local, self.width)]
         if not lines:
-            lines += filled(f"no case is kept in {where}, or none that was asked for", self.width, 0, 2)
-            lines += filled('open one: `supportable case open PATH --issue "what does not work"`', self.width, 0, 2)
+            lines += filled(f"no matching cases in {where}", self.width, 0, 2)
+            lines += filled('to open one: `supportable case open PATH --issue "what does not work"`', self.width, 0, 2)
         return "\n".join(lines) + "\n"
 
     def opened(self, case: CaseFile) -> str:
@@ -195,24 +197,24 @@ class Report:
 
     def compared(self, case: CaseFile, found: Compared) -> str:
         """Return what new evidence changed, and what is next."""
-        lines = filled(f"{case.id}: event {case.log[-1].number}: judged again", self.width, 0, 2)
+        lines = filled(f"{case.id}: event {case.log[-1].number}: checked again with the new evidence", self.width, 0, 2)
         lines += [*brief.changed(found, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
         return "\n".join(lines) + "\n"
 
     def show(self, case: CaseFile) -> str:
         """Return a case: what it is, what it has come to, and everything that happened in it."""
         local, width = self.local, self.width
-        lines = [*_heading(case, local, width), "", "Come to", *_state(case, width), *_about(case, width), "", "Happened"]
+        lines = [*_heading(case, local, width), "", "Status", *_state(case, width), *_about(case, width), "", "History"]
         taken_back = struck(case.log)
         gone = {event.body["event"]: event.number for event in case.log if event.kind == "corrected" and event.number not in taken_back}
         for event in in_order(case.log):
             person = f" ({printable(event.body['person'])})" if event.body.get("person", REMOVED_TEXT) != REMOVED_TEXT else ""
-            out = f"[struck out by event {gone[event.number]}] " if event.number in gone else ""
+            out = f"[retracted by event {gone[event.number]}] " if event.number in gone else ""
             said = f"{event.number:>4}  {local(str(event.body.get('when', event.at)))}  {out}{event_words(event)}{person}"
             lines += filled(said, width, 0, 6)
             lines += [line for name, _ in event.body.get("files", ()) for line in filled(f"file: {printable(name)}", width, 6, 8)]
         count, digest = case.log[-1].number, case.log[-1].digest
-        lines += ["", *filled("receipt (keep it elsewhere; `supportable case verify CASE --receipt ...` checks against it):", width, 0, 2)]
+        lines += ["", *filled("receipt (store it elsewhere, and check it with `supportable case verify CASE --receipt ...`):", width, 0, 2)]
         lines.append(f"  {count}:{digest}")
         return "\n".join(lines) + "\n"
 
@@ -225,7 +227,7 @@ class Report:
         issuer, component = case.opening["issuer"], case.component
         lines = [*_heading(case, local, width), *_state(case, width)]
         if not case.ledger.state.is_open:
-            lines += ["", *filled("the case is closed: nothing is due or allowed in it any more", width, 0, 2)]
+            lines += ["", *filled("the case is closed: no further actions are required or allowed", width, 0, 2)]
             return "\n".join(lines) + "\n"
         for one in nexts:
             if party in ("", one.party):
@@ -235,7 +237,7 @@ class Report:
             return "\n".join(lines) + "\n"
         for name in silent_parties(case, nexts, party):
             lines += ["", party_name(name, "", component)]
-            lines += filled(f"no document among the policies gives {the_party(name, issuer, component)} a duty", width, 2, 2)
+            lines += filled(f"no known policy gives {the_party(name, issuer, component)} any duties", width, 2, 2)
         return "\n".join(lines) + "\n"
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
@@ -245,7 +247,7 @@ class Report:
         lines = [*_heading(case, local, width), ""]
         acts = sum(event.kind in ("acted", "closed") for event in happened(case.log))
         if not found:
-            lines += filled(f"{counted(acts, 'act')} checked up to {today}: the policy holds nothing against any party", width, 0, 2)
+            lines += filled(f"{counted(acts, 'action')} checked up to {today}: no compliance problems found", width, 0, 2)
             return "\n".join(lines) + "\n"
         events = {event.number: event for event in case.log}
         last = -1
@@ -264,8 +266,8 @@ class Report:
         parties = {one.objection.party for one in found}
         silent = [party_name(party, issuer) for party in ("support-provider", "customer") if party not in parties]
         for party in silent:
-            lines += filled(f"{party}: no objections", width, 0, 2)
-        lines += filled(f"{counted(acts, 'act')} checked up to {today}", width, 0, 2)
+            lines += filled(f"{party}: no compliance problems", width, 0, 2)
+        lines += filled(f"{counted(acts, 'action')} checked up to {today}", width, 0, 2)
         return "\n".join(lines) + "\n"
 
     def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
@@ -276,14 +278,14 @@ class Report:
         lines += [line for one in held for line in _objection(case, one, width)]
         lines += _before(case, event, width)
         if event.body.get("attribution") in ("suspected", "shown") and not str(event.body.get("basis", "")).strip():
-            lines += filled('it counts only with what points to it: say it again with `--basis "..."`', width, 2, 4)
+            lines += filled('this has no effect without supporting evidence: record it again with `--basis "..."`', width, 2, 4)
         named = f" --component {case.component.id}" if len(case.components) > 1 else ""
         if held and event.kind == "acted" and event.body["party"] == "support-provider":
-            lines += ["  the customer's objection:", f"    supportable case letter {case.id}"]
+            lines += ["  to write the customer's objection:", f"    supportable case letter {case.id}"]
         elif event.kind == "acted" and event.body["act"].startswith("refer-to-"):
             to = event.body["act"].removeprefix("refer-to-")
             to = to if to in VENDORS else "customer"
-            lines += filled(f"the letter to the customer, and what {the_party(to, '', case.component)} needs to know:", width, 2, 4)
+            lines += filled(f"to write the letter to the customer and the packet for {the_party(to, '', case.component)}:", width, 2, 4)
             lines += [
                 f"    supportable case letter {case.id}{named}",
                 f"    supportable case packet {case.id} --to {to}{named} -o packet.zip",
@@ -296,45 +298,45 @@ class Report:
         width = self.width
         packs, issuer = sources_of(one.verdict, *one.others), one.verdict.issuer
         found = one.rehearsal
-        states, component = found.exploration.steps, found.exploration.component
-        strict = f"{issuer}: {answer(one.verdict)} ({one.verdict.label})"
+        component = found.exploration.component
+        strict = f"{issuer_name(issuer)}: {answer(one.verdict)} ({one.verdict.label})"
         lines = [
-            *filled(f"{printable(one.deployment.name)}, rehearsed for {one.as_of} by what was published until {one.known}", width, 0, 2),
+            *filled(f"{printable(one.deployment.name)}: possible outcomes of a support case on {day_in_words(one.as_of)}", width, 0, 2),
+            *filled(f"policy data as of {day_in_words(one.known)}", width, 0, 2),
             *(brief.answer_lines(one.answer, issuer, width) if one.answer is not None else filled(strict, width, 0, 2)),
             *filled(printable(f"third party: {described(component)}" if component != CLUSTER_SERVICE else ""), width, 0, 2),
             *(
                 line
                 for other in one.other_components
-                for line in filled(printable(f"also there: {described(other)}; rehearse it with `--component {other.id}`"), width, 0, 2)
+                for line in filled(printable(f"other component: {described(other)}; use `--component {other.id}`"), width, 0, 2)
             ),
-            *filled(f"every course that the policy allows: {counted(len(states), 'state')} explored", width, 0, 2),
             "",
-            "What may we be asked to do?",
+            "What the vendor may ask for",
         ]
         for asked in found.asked:
             if asked.course is None:
                 lines += filled(f"{printable(act_words(asked.act, component))}: never", width, 2, 4)
             else:
-                lines += filled(f"{printable(act_words(asked.act, component))}: yes, after at least", width, 2, 4)
+                lines += filled(f"{printable(act_words(asked.act, component))}: yes, at the earliest after these steps", width, 2, 4)
                 lines += course_lines(asked.course, width, 4, component)
             if asked.clause is not None:
                 lines += _quotation(asked.clause, packs, width, 4)
         if not found.asked:
-            lines += filled("no clause lets anybody ask anything of the customer", width, 2, 4)
-        lines += ["", "How can it end? (best first)"]
+            lines += filled("no rule allows any request to the customer", width, 2, 4)
+        lines += ["", "Possible outcomes (best first)"]
         for end, course in found.ends:
             lines += filled(f"{end}, after {counted(len(course), 'step')}", width, 2, 4)
         lines += _worst(found.worst, "does everything required of it", component, width)
-        lines += _worst(found.neglectful, "does not do so", component, width)
-        lines += ["", "Gaps: nobody is responsible"]
+        lines += _worst(found.neglectful, "does not do everything required of it", component, width)
+        lines += ["", "Gaps in responsibility"]
         for gap in found.gaps:
-            lines += filled(printable(f"{gap.kind}: {gap.why}"), width, 2, 4)
+            lines += filled(printable(f"{GAP_TITLES.get(gap.kind, gap.kind)}: {gap.why}"), width, 2, 4)
             lines += course_lines(gap.course, width, 4, component)
             for clause in gap.clauses:
                 lines += _quotation(clause, packs, width, 4)
         if not found.gaps:
-            lines.append("  nowhere")
-        lines += ["", "Support relationships", *_relationships(one, width)]
+            lines.append("  none")
+        lines += ["", "Support contracts", *_relationships(one, width)]
         return "\n".join(lines) + "\n"
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
@@ -345,7 +347,7 @@ class Report:
         for environment, decision in found:
             lines += ["", *_environment(environment, decision, width)]
         if not found:
-            lines += ["", *filled("no trial is recorded; `supportable reproduce plan` says how many are needed", width, 0, 2)]
+            lines += ["", *filled("no trials recorded; `supportable reproduce plan` shows how many are needed", width, 0, 2)]
         lines += brief.step_lines(case, width)
         return "\n".join(lines) + "\n"
 
@@ -355,11 +357,10 @@ class Report:
         absent, present = one.expected
         lines = [
             f"goal: {goal_words(one.goal)}",
-            f"one trial after the other: {counted(one.when_none_appear, 'trial')} without the issue show that it is not reproduced; "
-            f"expected {absent:.1f} if it does not appear, {present:.1f} if it appears at {one.goal.rate:g}",
-            "stop as soon as it is decided: looking after every trial does not change the stated risks",
-            f"a test of a fixed size makes {counted(one.fixed_trials, 'trial')}, and "
-            f"{counted(one.critical, 'appearance')} or more of them mean reproduced",
+            f'sequential test: {counted(one.when_none_appear, "trial")} in a row without the issue mean "not reproduced"; on average '
+            f"{absent:.1f} trials are needed if the issue is absent, {present:.1f} if it appears at a rate of {one.goal.rate:g}",
+            "stop as soon as the result is conclusive: checking after every trial does not change the error rates",
+            f'fixed-size test: {counted(one.fixed_trials, "trial")}; "reproduced" if the issue appears in {one.critical} or more',
         ]
         return "\n".join(line for text in lines for line in filled(text, width, 0, 2)) + "\n"
 
@@ -370,14 +371,14 @@ class Report:
         for problem in found.problems:
             lines += filled(str(problem), width, 0, 2)
         if not lines:
-            checked = "nothing was changed, removed or put in; every content is there; the verdict comes out as it was"
+            checked = "none changed, removed or inserted; all stored files are present; the verdict is unchanged"
             lines += filled(f"{found.case}: {counted(found.number, 'event')}: {checked}", width, 0, 2)
             if not by_receipt:
                 lines += filled("without a receipt, a completely replaced log cannot be detected", width, 2, 2)
         for event in found.removed:
             what = ", ".join(str(number) for number in event.body["events"])
             lines += filled(
-                f"{event.at[:10]}: names and free texts of events {what} were removed: {printable(event.body['text'])}", width, 2, 4
+                f"{event.at[:10]}: names and free text in events {what} were removed: {printable(event.body['text'])}", width, 2, 4
             )
         lines += ["receipt:", f"  {found.number}:{found.digest}"]
         return "\n".join(lines) + "\n"
@@ -385,7 +386,7 @@ class Report:
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
         """Return what the trials of a lab came to."""
         width = self.width
-        lines = filled(f"{printable(lab)}: trials and all their output are in {printable(folder)}", width, 0, 2)
+        lines = filled(f"{printable(lab)}: trials and their output are saved in {printable(folder)}", width, 0, 2)
         if case:
             lines += filled(f"{counted(recorded, 'trial')} recorded in case {case}", width, 0, 2)
         for environment, decision in found:
@@ -400,16 +401,16 @@ class Report:
             lines += filled(
                 f"{one.component}: {printable(one.subject)} in the subject, {printable(one.reference)} in the reference", width, 2, 4
             )
-        lines += [] if found else ["  nothing"]
+        lines += [] if found else ["  no known component"]
         lines += ["", *filled(step.contradiction or step.why, width, 0, 2)]
         if step.next is not None:
-            lines += ["", "Try next an environment with"]
+            lines += ["", "Next, try an environment with"]
             for one in found:
                 side, value = ("subject", one.subject) if one.component in step.next else ("reference", one.reference)
                 lines += filled(f"{one.component}: {printable(value)} (as in the {side})", width, 2, 4)
             role = "subject" if len(step.next) == len(found) else "other" if step.next else "reference"
             more = counted(step.more_at_least, "more trial")
-            lines += filled(f"{more} or more may decide it; record them with the role `{role}`", width, 2, 4)
+            lines += filled(f"at least {more} needed; record them with the role `{role}`", width, 2, 4)
         for configuration, decision in step.tried:
             names = ", ".join(sorted(configuration)) or "nothing"
             lines += filled(f"tried with {names} as in the subject: {decision.outcome.replace('-', ' ')}", width, 0, 2)

@@ -24,7 +24,7 @@ Own = Mapping[str, str]
 """What only the owner of a ticket system knows, by the names in `System.needs`."""
 
 _DESCRIPTION_MOST, _ENTRY_MOST = 32_767, 2_000
-_LEFT_OUT = "(earlier entries are left out)"
+_LEFT_OUT = "(earlier entries are omitted)"
 
 
 def _title(case: CaseFile, most: int) -> str:
@@ -83,7 +83,7 @@ def _zammad(case: CaseFile, own: Own) -> dict[str, Any]:
         **customer,
         "state": "closed" if step is None else "pending reminder" if waits else "open",
         "pending_time": f"{step.until}T08:00:00Z" if step is not None and waits else None,
-        "note": within(f"number at the other vendor: {number}", 250) if number else "",
+        "note": within(f"ticket at the other vendor: {number}", 250) if number else "",
         "article": {"subject": title, "body": _description(case), "type": "note", "internal": True},
     }
 
@@ -104,8 +104,8 @@ class System(NamedTuple):
 
 SYSTEMS = {
     "servicenow": System("ServiceNow", _service_now),
-    "jira": System("Jira", _jira, {"desk": "the id of your service desk", "request_type": "the id of the type of request"}),
-    "zammad": System("Zammad", _zammad, {"group": "the group of the ticket", "customer": "the customer's mail address or login"}),
+    "jira": System("Jira", _jira, {"desk": "the id of your service desk", "request_type": "the id of the request type"}),
+    "zammad": System("Zammad", _zammad, {"group": "the group of the ticket", "customer": "the customer's email address or login"}),
 }
 
 
@@ -115,5 +115,5 @@ def document(case: CaseFile, system: str, own: Own) -> str:
     for other in SYSTEMS.values():
         for name, what in other.needs.items():
             if own.get(name) and other is not chosen:
-                raise UsageError(f"{what} is for {other.name}, not for {chosen.name}", None, "leave it out")
+                raise UsageError(f"{what} is for {other.name}, not for {chosen.name}", None, "omit it")
     return json.dumps(chosen.fields(case, {name: own.get(name, "") for name in chosen.needs}), indent=2, ensure_ascii=False) + "\n"

@@ -45,12 +45,12 @@ def party_name(party: str, issuer: str = "", component: Component = CLUSTER_SERV
     """Return a party in words; the maker of a component by its name.
 
     >>> party_name("support-provider", "microsoft")
-    'support provider (microsoft)'
+    'support provider (Microsoft)'
     """
     if party == component.party and component.maker:
         return printable(component.maker)
     name = party.replace("-", " ")
-    return f"{name} ({printable(issuer)})" if issuer and party == "support-provider" else name
+    return f"{name} ({printable(issuer_name(issuer))})" if issuer and party == "support-provider" else name
 
 
 def the_party(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -> str:
@@ -81,7 +81,7 @@ def replaced_note(clause: Clause, pack: Pack | None, as_of: str) -> str:
     replaced = pack.document(clause.citation.document).replaced if pack is not None else ""
     if pack is None or not replaced or replaced > as_of:
         return ""
-    return f"from a text that {issuer_name(pack.issuer)} replaced on {replaced}; the new one could not be read"
+    return f"{issuer_name(pack.issuer)} replaced this text on {replaced}; the new version was not available"
 
 
 def sources_of(*verdicts: Verdict) -> dict[str, Pack]:
@@ -90,7 +90,7 @@ def sources_of(*verdicts: Verdict) -> dict[str, Pack]:
 
 
 _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
-    "related": ("related to the workload", {"yes": "yes", "no": "no", "unknown": "not recorded"}),
+    "related": ("related to the application", {"yes": "yes", "no": "no", "unknown": "not recorded"}),
     "attribution": (
         "cause",
         {
@@ -113,18 +113,18 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
         "in a fully supported environment",
         {
             "none": "not tried yet",
-            "undecided": "trials have not decided yet",
+            "undecided": "trials not conclusive yet",
             "reproduced": "reproduced",
             "not-reproduced": "not reproduced",
         },
     ),
     "removal": (
         "removal of {component}",
-        {"none": "not asked for", "suggested": "suggested", "requested": "requested", "declined": "declined", "done": "done"},
+        {"none": "not requested", "suggested": "suggested", "requested": "requested", "declined": "declined", "done": "done"},
     ),
     "without": (
         "without {component}",
-        {"none": "", "requested": "a reproduction was asked for", "appears": "the issue appears too", "gone": "the issue does not appear"},
+        {"none": "", "requested": "a reproduction was requested", "appears": "the issue appears too", "gone": "the issue does not appear"},
     ),
     "known_issue": ("known issue", {False: "", True: "yes"}),
 }
@@ -141,7 +141,7 @@ def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
         basis = "" if name != "attribution" or state.attribution not in ("suspected", "shown") or state.basis else ", no basis stated"
         said = f"{fill(words[getattr(state, name)])}{basis}"
         if name == "attribution" and case.causes and state.attribution != "shown":
-            found = f"{causes_words(case.causes)}, by the trials"
+            found = f"{causes_words(case.causes)}, according to the trials"
             said = found if state.attribution == "unknown" else f"{found}; recorded: {said}"
         if said:
             yield name, printable(fill(what)), printable(said)
@@ -162,7 +162,7 @@ def event_words(event: Event) -> str:
             return f"opened: {printable(body['title'])}"
         case "acted":
             text = f": {printable(body['text'])}" if body["text"] else ""
-            return f"{party_name(body['party'], '', component)} did this: {printable(act_words(body['act'], component))}{text}"
+            return f"{party_name(body['party'], '', component)}: {printable(act_words(body['act'], component))}{text}"
         case "tried":
             count, outcome = body["trials"], body["outcome"].replace("-", " ")
             times = "the issue" if count == 1 else f"in {count} trials the issue"
@@ -170,7 +170,7 @@ def event_words(event: Event) -> str:
                 outcome, f"{counted(count, 'trial')} without an outcome"
             )
             level = body["environment"]["level"] or "undecided"
-            place = f"{printable(body['environment']['name'])}, {body['environment']['role']}, judged {level}"
+            place = f"{printable(body['environment']['name'])}, {body['environment']['role']}, support level: {level}"
             vouched = f", vouched for by {printable(body['vouched_by'])}" if body.get("vouched_by") else ""
             return f"{party_name(body['by'])}: {said} ({place}{vouched})"
         case "closed":
@@ -181,7 +181,7 @@ def event_words(event: Event) -> str:
             return f"{party_name(body['by'])} asked the {party_name(body['party'])} for {printable(body['text'])}{until}"
         case "arrived":
             text = f": {printable(body['text'])}" if body["text"] else ""
-            return f"what event {body['event']} asked for has come{text}"
+            return f"received what was requested in event {body['event']}{text}"
         case "answered":
             return f"{party_name(body['party'], '', component)} {_REPLIED[body['answer']]}{_reply(body)}"
         case "corrected":
@@ -192,20 +192,20 @@ def event_words(event: Event) -> str:
             said = overall_of(body["answer"]).headline if body["answer"] is not None else body["verdict"]["label"]
             return f"new evidence: {printable(said)}"
         case "removed":
-            return f"names and free texts removed of {counted(len(body['events']), 'event')}: {printable(body['text'])}"
+            return f"names and free text removed from {counted(len(body['events']), 'event')}: {printable(body['text'])}"
         case "recorded":
             return f"{party_name(body['by'])}: {_recorded(body, component)}"
     return event.kind
 
 
-_REPLIED = {"accepted": "took the case over", "information": "wants to know more", "rejected": "declined"}
+_REPLIED = {"accepted": "accepted the case", "information": "requested more information", "rejected": "declined the case"}
 
 
 def _reply(body: Mapping[str, Any]) -> str:
     parts = [
-        f"its number {printable(body['number'])}" if body["number"] else "",
+        f"ticket {printable(body['number'])}" if body["number"] else "",
         f"engineer {printable(body['engineer'])}" if body["engineer"] else "",
-        f"goes on by {body['until']}" if body["until"] else "",
+        f"next update by {body['until']}" if body["until"] else "",
         printable(body["text"]),
     ]
     told = "; ".join(part for part in parts if part)
@@ -216,7 +216,7 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
     text = f": {printable(str(body['text']))}" if body.get("text") else ""
     match body["what"]:
         case "effort":
-            outcome = {"resolved": "resolved the issue", "not-resolved": "did not resolve the issue", "pending": "outcome open"}[
+            outcome = {"resolved": "resolved the issue", "not-resolved": "did not resolve the issue", "pending": "is awaiting a result"}[
                 body["outcome"]
             ]
             return f"effort `{printable(body['effort'])}` {outcome}{text}"
@@ -224,9 +224,9 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
             words = printable(component.fill(_STATE_WORDS["attribution"][1][body["attribution"]]))
             basis = f"; basis: {printable(str(body['basis']))}" if body.get("basis") else ""
             files = "".join(f"; {printable(name)} (sha256 {digest[:12]})" for name, digest in body.get("evidence", []))
-            return f"attribution {body['attribution']}: {words}{basis}{files}{text}"
+            return f"{words if body['attribution'] in ('suspected', 'shown') else f'cause: {words}'}{basis}{files}{text}"
         case "related":
-            related = {"yes": "related to the workload", "no": "not related to the workload", "unknown": "not known to be related"}
+            related = {"yes": "related to the application", "no": "not related to the application", "unknown": "not known to be related"}
             return f"the issue is {related[body['related']]}{text}"
         case "vendor":
             return f"{printable(component.maker) or 'another vendor'} is involved{text}"
@@ -246,9 +246,9 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
         case "priority":
             return f"priority: {body['priority']}{text}"
         case "ticket":
-            return f"number in the ticket system: {printable(body['ticket'])}{text}"
+            return f"ticket number: {printable(body['ticket'])}{text}"
         case "goal":
-            return "goal of the reproduction: " + goal_words(Goal(**{name: body[name] for name in Goal._fields if name in body})) + text
+            return "reproduction goal: " + goal_words(Goal(**{name: body[name] for name in Goal._fields if name in body})) + text
     return f"note{text}"
 
 
@@ -262,7 +262,7 @@ def silent_parties(case: CaseFile, nexts: Sequence[Next], party: str = "") -> tu
 def goal_words(goal: Goal) -> str:
     """Return the goal of a reproduction as a sentence."""
     background = f", above a background of {goal.background:g}" if goal.background else ""
-    return f"a rate of at least {goal.rate:g}{background}, alpha {goal.alpha:g}, beta {goal.beta:g}"
+    return f"detect a rate of at least {goal.rate:g}{background}, alpha {goal.alpha:g}, beta {goal.beta:g}"
 
 
 def decided(environment: Environment, decision: Decision) -> Iterator[str]:
@@ -271,26 +271,24 @@ def decided(environment: Environment, decision: Decision) -> Iterator[str]:
     yield {
         "reproduced": "reproduced",
         "not-reproduced": f"not reproduced: it does not appear at a rate of {goal.rate:g} or more, with confidence {1 - goal.alpha:g}",
-        "undecided": "not decided yet",
+        "undecided": "not conclusive yet",
     }[decision.outcome]
     if environment.role == "reference":
         yield from _as_reference(environment)
     tried = f"{count.appeared} of {count.appeared + count.not_appeared} trials showed the issue"
-    none = f"; {count.no_outcome} more had no outcome and count for neither" if count.no_outcome else ""
+    none = f"; {count.no_outcome} more had no outcome and are not counted" if count.no_outcome else ""
     yield f"{tried}{none}; the rate is between {decision.lower:.3g} and {decision.upper:.3g}"
     if decision.outcome == "undecided":
         absent, present = decision.more_expected
-        expected = f"expected {absent:.0f} if the issue does not appear, {present:.0f} if it appears at {goal.rate:g}"
-        need = (
-            f"{counted(decision.more_without, 'more trial')} without the issue {'decides' if decision.more_without == 1 else 'decide'} it"
-        )
+        expected = f"on average {absent:.0f} more if the issue is absent, {present:.0f} if it appears at a rate of {goal.rate:g}"
+        need = f"a conclusive result needs {counted(decision.more_without, 'more trial')} without the issue"
         if decision.more_with:
             need += ", or one appearance" if decision.more_with == 1 else f", or {decision.more_with} appearances in a row"
         yield f"{need}; {expected}"
     if decision.contested:
-        yield "later trials alone would have led to the other decision: look for what changed between them"
+        yield "later trials alone would give the opposite result: check what changed between them"
     elif decision.outcome != "undecided" and not decision.holds_whatever:
-        yield "it would not be decided so if the trials without an outcome had come out the other way"
+        yield "the result could be different if the trials without an outcome had completed"
 
 
 SUPPOSED_MOST = 3
@@ -301,14 +299,14 @@ def _as_reference(environment: Environment) -> Iterator[str]:
     if environment.vouched and environment.level != "full":
         yield "counts as fully supported because a person vouches for it"
     elif not environment.is_reference:
-        known = f"it is judged {environment.level}" if environment.level else "it is not known to be fully supported"
+        known = f"its support level is {environment.level}" if environment.level else "it is not known to be fully supported"
         yield f"does not count as a reference: {known}"
     if environment.missing and not environment.vouched:
-        yield f"missing: {'; '.join(map(printable, environment.missing))} (or `--vouched-by NAME`)"
+        yield f"more information needed: {'; '.join(map(printable, environment.missing))} (or use `--vouched-by NAME`)"
     if environment.supposed:
         rest = ["and more"] if len(environment.supposed) > SUPPOSED_MOST else []
         told = [*map(printable, environment.supposed[:SUPPOSED_MOST]), *rest]
-        yield f"taken for ordinary: {'; '.join(told)}"
+        yield f"assumptions: {'; '.join(told)}"
 
 
 def known_so_far(case: CaseFile) -> str:
@@ -335,7 +333,7 @@ def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
     }
 
 
-WANTING = {"record": "first record", "against": "not until", "missing": "not known whether the clause applies; missing"}
+WANTING = {"record": "first record", "against": "not until", "missing": "the rule may apply; more information needed"}
 
 
 def wanting(standing: Standing, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
@@ -344,7 +342,7 @@ def wanting(standing: Standing, missing: Mapping[str, tuple[str, ...]]) -> Itera
         kind, words = ("record", CONDITION_OF[name].record) if truth is UNKNOWN else ("against", CASE_CONDITIONS[name])
         yield kind, printable(standing.component.fill(words))
     if standing.applies is UNKNOWN:
-        yield "missing", ", ".join(missing.get(standing.clause.id, ())) or "what decides it"
+        yield "missing", ", ".join(missing.get(standing.clause.id, ())) or "the facts that the rule depends on"
 
 
 def ended_by(standing: Standing) -> str:
@@ -358,4 +356,4 @@ def together(found: Sequence[tuple[Environment, Decision]]) -> str:
     return compare(roles["subject"], roles["reference"]) if {"subject", "reference"} <= roles.keys() else ""
 
 
-REMOVED = "{component} was removed; `supportable case evidence` judges what is there now"
+REMOVED = "{component} was removed; use `supportable case evidence` to check the changed deployment"

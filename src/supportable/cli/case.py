@@ -55,36 +55,36 @@ _PATH = re.compile(r"^\S*[/\\]|\.[A-Za-z]{2,5}$")
 def commands() -> Mapping[str, Command]:
     """Return the commands of `case`."""
     return {
-        "open": Command("judge evidence and open a case about one issue", _open_arguments, _open),
-        "list": Command("list the cases, the most urgent first", _list_arguments, _list),
-        "show": Command("show a case and all that happened in it", case_arguments, _show),
-        "next": Command("say what every party must, may and must not do now, and what is next", _next_arguments, _next),
+        "open": Command("check a deployment and open a case for one issue", _open_arguments, _open),
+        "list": Command("list cases, most urgent first", _list_arguments, _list),
+        "show": Command("show a case and its history", case_arguments, _show),
+        "next": Command("show what each party must, may and must not do now, and the next step", _next_arguments, _next),
         **case_entries.commands(),
-        "conduct": Command("list the acts that the policy did not allow, and the duties not met", _conduct_arguments, _conduct),
-        "rehearse": Command("explore every course that the policy allows, before anything breaks", _rehearse_arguments, _rehearse),
-        "verify": Command("check that nothing in a case was changed, removed or put in", _verify_arguments, _verify),
-        "export": Command("write a whole case as lines of JSON", _export_arguments, _export),
-        "packet": Command("write what another vendor needs to know of a case, without secrets and names", _packet_arguments, _packet),
-        "import": Command("keep a case that was exported, or go on with one that is there", _import_arguments, _import),
-        "files": Command("list the files of a case, or write them to a folder", _files_arguments, _files),
+        "conduct": Command("check compliance with the policy: actions not allowed, duties not met", _conduct_arguments, _conduct),
+        "rehearse": Command("preview the possible outcomes of a case, before anything breaks", _rehearse_arguments, _rehearse),
+        "verify": Command("check that nothing in a case was changed, removed or inserted", _verify_arguments, _verify),
+        "export": Command("export a complete case as JSON Lines", _export_arguments, _export),
+        "packet": Command("write a redacted hand-over packet for another vendor", _packet_arguments, _packet),
+        "import": Command("import an exported case, or update an existing copy of it", _import_arguments, _import),
+        "files": Command("list the files attached to a case, or save them to a folder", _files_arguments, _files),
         **case_letter.commands(),
     }
 
 
 def _open_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence, as for `supportable check`, or words, as for `ask`")
+    parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence, as for `supportable check`, or a description, as for `ask`")
     parser.add_argument("--issue", metavar="TEXT", required=True, help="what does not work, in one sentence")
     parser.add_argument(
         "--related",
         metavar="ANSWER",
         type=word,
         default="unknown",
-        help=f"is the issue related to the workload: {', '.join(RELATED)} (default: unknown)",
+        help=f"whether the issue is related to the application: {', '.join(RELATED)} (default: unknown)",
     )
     parser.add_argument("--name", metavar="CASE", default="", help="the id of the case (default: the deployment's name and a number)")
-    parser.add_argument("--owner", metavar="NAME", default="", help="whose case it is")
+    parser.add_argument("--owner", metavar="NAME", default="", help="the owner of the case")
     parser.add_argument("--priority", metavar="WORD", type=word, default="", help=f"{', '.join(PRIORITIES)} (default: normal)")
-    parser.add_argument("--ticket", metavar="NUMBER", default="", help="its number in your ticket system")
+    parser.add_argument("--ticket", metavar="NUMBER", default="", help="the number of the case in your ticket system")
     parser.add_argument(
         "--component",
         dest="suspects",
@@ -127,7 +127,7 @@ def _open(options: argparse.Namespace) -> int:
     about = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
     for row in before:
         if about.items() <= row.summary.items():
-            remark(f"`{row.case}` is open, about the same issue of the same deployment")
+            remark(f"case `{row.case}` is already open for the same issue and deployment")
     return MET
 
 
@@ -141,7 +141,7 @@ def _described(given: list[str], question: Question) -> Reading | None:
 
     reading = reading_of_words(text, question)
     if unread := [words.words for words in reading.deployment.words if not words.fields]:
-        remark(f"not understood: {', '.join(unread)}")
+        remark(f"not recognised: {', '.join(unread)}")
     return reading
 
 
@@ -154,17 +154,17 @@ def _suspects(options: argparse.Namespace) -> tuple[Component | str, ...]:
 
 
 def _list_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--mine", action="store_true", help="only those that you own")
-    parser.add_argument("--owner", metavar="NAME", help="only those of this owner")
-    parser.add_argument("--open", action="store_true", help="only those that are open")
-    parser.add_argument("--late", action="store_true", help="only those that wait for something since the day it was due")
+    parser.add_argument("--mine", action="store_true", help="only cases that you own")
+    parser.add_argument("--owner", metavar="NAME", help="only cases with this owner")
+    parser.add_argument("--open", action="store_true", help="only open cases")
+    parser.add_argument("--late", action="store_true", help="only cases whose next step is overdue")
     store_arguments(parser)
 
 
 def _list(options: argparse.Namespace) -> int:
     owner = options.owner or (person(None) if options.mine else None)
     if owner == "":
-        raise UsageError("it is not known who you are", None, "set SUPPORTABLE_PERSON to your name, or say `--owner NAME`")
+        raise UsageError("your user name is not known", None, "set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
         rows = casework.listed(store)
     asked = [one for one in rows if brief.is_wanted(one.summary, today(), owner=owner, is_open=options.open, late=options.late)]
@@ -189,7 +189,7 @@ def _show(options: argparse.Namespace) -> int:
 def _next_arguments(parser: argparse.ArgumentParser) -> None:
     case_arguments(parser)
     parser.add_argument("--party", metavar="PARTY", type=word, default="", help=f"only this party: {', '.join(PARTIES)}")
-    parser.add_argument("--all", action="store_true", help="also what may not be done yet, what is over, and what each thing waits for")
+    parser.add_argument("--all", action="store_true", help="also show future and ended duties, with their conditions")
 
 
 def _next(options: argparse.Namespace) -> int:
@@ -203,7 +203,7 @@ def _next(options: argparse.Namespace) -> int:
 
 def _conduct_arguments(parser: argparse.ArgumentParser) -> None:
     case_arguments(parser)
-    parser.add_argument("--as-of", metavar="DATE", help="look at deadlines as on this day (default: today)")
+    parser.add_argument("--as-of", metavar="DATE", help="check deadlines as of this date (default: today)")
 
 
 def _conduct(options: argparse.Namespace) -> int:
@@ -229,7 +229,7 @@ def _rehearse(options: argparse.Namespace) -> int:
             try:
                 one = rehearsing.rehearse_case(casework.load_case(store, options.paths[0], cache()).about(options.component))
             except UnknownCase as error:
-                raise UsageError(f"there is no file and no case `{options.paths[0]}`", None, error.hint) from None
+                raise UsageError(f"`{options.paths[0]}` is neither a file nor a case", None, error.hint) from None
     else:
         one = rehearsing.rehearse_evidence(options.paths, question_of(options), options.issuer, options.component)
     print_report(report.rehearsal(one))
@@ -239,7 +239,7 @@ def _rehearse(options: argparse.Namespace) -> int:
 def _verify_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     store_arguments(parser, PLAIN)
-    parser.add_argument("--receipt", metavar="N:DIGEST", default="", help="a receipt that was kept elsewhere; `case show` prints it")
+    parser.add_argument("--receipt", metavar="N:DIGEST", default="", help="also check against a receipt saved from `case show`")
 
 
 def _verify(options: argparse.Namespace) -> int:
@@ -251,7 +251,7 @@ def _verify(options: argparse.Namespace) -> int:
 
 def _export_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    parser.add_argument("-o", "--output", metavar="FILE", help="where to write it (default: standard output)")
+    parser.add_argument("-o", "--output", metavar="FILE", help="the file to write (default: standard output)")
     store_arguments(parser, PLAIN)
 
 
@@ -267,7 +267,7 @@ def _export(options: argparse.Namespace) -> int:
 
 
 def _import_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("file", metavar="FILE", help="a file that `supportable case export` wrote")
+    parser.add_argument("file", metavar="FILE", help="a file written by `supportable case export`")
     store_arguments(parser, PLAIN)
 
 
@@ -275,9 +275,9 @@ def _import(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         found = casework.import_case(store, Path(options.file), cache())
     was = (
-        "was there already, with the same events"
+        "already exists with the same events"
         if found.was_there
-        else f"goes on after event {found.before}"
+        else f"updated with the events after event {found.before}"
         if found.before
         else "imported"
     )
@@ -288,18 +288,20 @@ def _import(options: argparse.Namespace) -> int:
 def _packet_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     recipients = ", ".join(packets.RECIPIENTS)
-    parser.add_argument("--to", metavar="PARTY", type=word, default="maker", help=f"who is to get it: {recipients} (default: the maker)")
+    parser.add_argument(
+        "--to", metavar="PARTY", type=word, default="maker", help=f"the recipient: {recipients} (default: the component's vendor)"
+    )
     component_argument(parser)
-    parser.add_argument("-o", "--output", metavar="FILE", required=True, help="the zip to write")
-    parser.add_argument("--keep-names", action="store_true", help="leave the names of machines, clusters and domains as they are")
-    parser.add_argument("--mapping", metavar="FILE", help="write which name became which to this file, which stays with you")
-    parser.add_argument("--force", action="store_true", help="replace files that are there")
+    parser.add_argument("-o", "--output", metavar="FILE", required=True, help="the ZIP file to write")
+    parser.add_argument("--keep-names", action="store_true", help="do not replace the names of machines, clusters and domains")
+    parser.add_argument("--mapping", metavar="FILE", help="write the names and their pseudonyms to FILE, for your own use")
+    parser.add_argument("--force", action="store_true", help="overwrite existing files")
     store_arguments(parser, PLAIN)
 
 
 def _packet(options: argparse.Namespace) -> int:
     if options.mapping and options.keep_names:
-        raise UsageError("with `--keep-names` no name is replaced", None, "leave out `--mapping` or `--keep-names`")
+        raise UsageError("`--mapping` cannot be used with `--keep-names`", None, "omit one of them")
     output, mapping = Path(options.output), Path(options.mapping) if options.mapping else None
     packets.check_places([output, *([mapping] if mapping else [])], options.force)
     with open_store(options) as store:
@@ -307,7 +309,7 @@ def _packet(options: argparse.Namespace) -> int:
         views = (case, *(case.about(component) for component in case.components))
         case = next((view for view in views if party_called(view, options.to) in packets.RECIPIENTS), case)
         recipient = party_called(case, options.to)
-        one_of(recipient, packets.RECIPIENTS, "party that a packet can be for")
+        one_of(recipient, packets.RECIPIENTS, "packet recipient")
         made = packets.packet(store, case, recipient, options.keep_names, cache())
     packets.save(made, output, mapping, options.force)
     print_report(packets.describe(made, options.output, options.format))
@@ -316,8 +318,8 @@ def _packet(options: argparse.Namespace) -> int:
 
 def _files_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    parser.add_argument("-o", "--output", metavar="FOLDER", help="write them here, each with the number of its event before its name")
-    parser.add_argument("--force", action="store_true", help="replace files that are there")
+    parser.add_argument("-o", "--output", metavar="FOLDER", help="save the files in FOLDER, each prefixed with its event number")
+    parser.add_argument("--force", action="store_true", help="overwrite existing files")
     store_arguments(parser, ("text",))
 
 

@@ -49,19 +49,19 @@ from supportable.trials.trial import OUTCOMES
 def commands() -> Mapping[str, Command]:
     """Return the commands that write."""
     return {
-        "record": Command("write down an effort, an attribution, an owner, ...", _record_arguments, _record),
-        "act": Command("write down what a party did", _act_arguments, _act),
-        "refer": Command("write down that the customer was referred to the maker of the component", _refer_arguments, _refer),
-        "ask": Command("write down what a party is asked for, and by which day", _ask_arguments, _ask),
-        "arrived": Command("write down that what was asked for has come", _arrived_arguments, _arrived),
-        "reply": Command("write down what the other vendor answers", _reply_arguments, _reply),
-        "evidence": Command("add new evidence: judge again, and say what changes", _evidence_arguments, _evidence),
+        "record": Command("record a troubleshooting effort, a suspected cause, an owner, ...", _record_arguments, _record),
+        "act": Command("record an action by a party", _act_arguments, _act),
+        "refer": Command("record a referral of the customer to the component's vendor", _refer_arguments, _refer),
+        "ask": Command("record a request to a party, with an optional due date", _ask_arguments, _ask),
+        "arrived": Command("record that a requested item was received", _arrived_arguments, _arrived),
+        "reply": Command("record the other vendor's reply", _reply_arguments, _reply),
+        "evidence": Command("add evidence, check again and show what changes", _evidence_arguments, _evidence),
         "component": Command("add a third-party component, or list those of a case", _component_arguments, _component),
-        "trial": Command("write down attempts to make the issue appear", _trial_arguments, _trial),
-        "correct": Command("take back an entry that was a mistake", _correct_arguments, _correct),
+        "trial": Command("record attempts to reproduce the issue", _trial_arguments, _trial),
+        "correct": Command("retract an incorrect entry", _correct_arguments, _correct),
         "close": Command("close a case", _close_arguments, _close),
-        "reopen": Command("go on with a case that was closed", _reopen_arguments, _reopen),
-        "forget": Command("remove names and free texts, when their time is over", _forget_arguments, _forget),
+        "reopen": Command("reopen a closed case", _reopen_arguments, _reopen),
+        "forget": Command("erase names and free text, such as after a retention period", _forget_arguments, _forget),
     }
 
 
@@ -71,7 +71,9 @@ def _case_argument(parser: argparse.ArgumentParser) -> None:
 
 
 def _by_argument(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--by", metavar="PARTY", type=word, default="support-provider", help="who says so (default: support-provider)")
+    parser.add_argument(
+        "--by", metavar="PARTY", type=word, default="support-provider", help="the reporting party (default: support-provider)"
+    )
 
 
 def _add(options: argparse.Namespace, entry: Entry, at: str) -> int:
@@ -102,11 +104,11 @@ _RECORDS = {
 def _record_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("what", metavar="WHAT", help="; ".join(f"{name} {form}" for name, form in _RECORDS.items()))
-    parser.add_argument("words", metavar="WORD", nargs="+", help="what is recorded, in the form given above")
+    parser.add_argument("words", metavar="WORD", nargs="+", help="the value to record, in the form shown above")
     _by_argument(parser)
-    parser.add_argument("--outcome", metavar="OUTCOME", type=word, help=f"of an effort: {', '.join(EFFORTS)} (default: pending)")
-    parser.add_argument("--basis", metavar="TEXT", default="", help="of an attribution: why it is believed")
-    parser.add_argument("--text", metavar="TEXT", default="", help="more about it")
+    parser.add_argument("--outcome", metavar="OUTCOME", type=word, help=f"for `effort`: {', '.join(EFFORTS)} (default: pending)")
+    parser.add_argument("--basis", metavar="TEXT", default="", help="for `attribution`: the evidence for this finding")
+    parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
     entry_arguments(parser, "--evidence")
 
 
@@ -114,7 +116,7 @@ def _record(options: argparse.Namespace) -> int:
     one_of(options.what, tuple(_RECORDS), "kind of record")
     for option, kind in (("outcome", "effort"), ("basis", "attribution")):
         if getattr(options, option) and options.what != kind:
-            remark(f"`--{option}` is not kept: only an {kind} has it (`record {options.case} {kind} ...`)")
+            remark(f"`--{option}` was ignored: it applies only to `record {options.case} {kind} ...`")
     at = now()
     when = moment(options.at, at)
     details = {"text": options.text, **_details(options, when)}
@@ -136,7 +138,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
         case "effort":
             return {"effort": words, "outcome": options.outcome or "pending"}
         case "attribution":
-            one_of(words, ATTRIBUTIONS, "attribution")
+            one_of(words, ATTRIBUTIONS, "finding about the cause")
             basis, text = (options.basis, options.text) if options.basis else (options.text, "")
             return {
                 "attribution": words,
@@ -154,7 +156,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
         case "deadline":
             if len(options.words) != 3:
                 raise UsageError(
-                    "a deadline is a party, an act and a date", None, "for example: deadline customer engage-vendor 2026-12-01"
+                    "a deadline needs a party, an action and a date", None, "for example: deadline customer engage-vendor 2026-12-01"
                 )
             party, act, until = options.words
             one_of(party, PARTIES, "party")
@@ -172,8 +174,8 @@ def _due(text: str, when: str, *, ahead: bool = False) -> str:
     until = day_typed(text, date.fromisoformat(today())) if text else ""
     if until and until < agreed:
         if ahead:
-            raise UsageError(f"{until} is over already", None, "name a day that is still to come, or say with `--at` when it was asked")
-        remark(f"{until} is over already, so this is late from the start; `supportable case correct` takes a slip back")
+            raise UsageError(f"{until} is in the past", None, "specify a future date, or use `--at` to record when the request was made")
+        remark(f"{until} is in the past, so this is already overdue; use `supportable case correct` if that is a mistake")
     return until
 
 
@@ -185,7 +187,7 @@ def _goal_of(words: list[str]) -> dict[str, float]:
         try:
             found[name] = float(value)
         except ValueError:
-            raise UsageError(f"`{value}` is not a number", None, f"write for example {name}=0.1") from None
+            raise UsageError(f"`{value}` is not a number", None, f"use, for example, {name}=0.1") from None
     return found
 
 
@@ -199,13 +201,15 @@ def _recorded(options: argparse.Namespace, case: CaseFile) -> int:
 def _act_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("party", metavar="PARTY", type=word, help=f"who did it: a vendor's name, or {', '.join(PARTIES)}")
-    parser.add_argument("act", metavar="ACT", help="what: request-removal, request-reproduction, remove-component, engage-vendor, ...")
+    parser.add_argument(
+        "act", metavar="ACT", help="the action: request-removal, request-reproduction, remove-component, engage-vendor, ..."
+    )
     _text_argument(parser)
     entry_arguments(parser)
 
 
 def _text_argument(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("text", metavar="TEXT", nargs="?", default="", help="more about it")
+    parser.add_argument("text", metavar="TEXT", nargs="?", default="", help="additional details")
 
 
 def _act(options: argparse.Namespace) -> int:
@@ -215,7 +219,7 @@ def _act(options: argparse.Namespace) -> int:
 
 def _refer_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("--engaged", metavar="NUMBER", default="", help="the customer has engaged the vendor already, under this number")
+    parser.add_argument("--engaged", metavar="NUMBER", default="", help="the customer's ticket number, if the vendor is already engaged")
     _text_argument(parser)
     entry_arguments(parser)
 
@@ -233,11 +237,11 @@ def _refer(options: argparse.Namespace) -> int:
 
 def _ask_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("party", metavar="PARTY", type=word, help=f"who is asked: {', '.join(PARTIES)}")
-    parser.add_argument("text", metavar="TEXT", help="what for, such as `logs of EXN2`")
-    parser.add_argument("--by", "--until", dest="until", metavar="DATE", default="", help="the day until which it is to come")
+    parser.add_argument("party", metavar="PARTY", type=word, help=f"the party that receives the request: {', '.join(PARTIES)}")
+    parser.add_argument("text", metavar="TEXT", help="what is requested, such as `logs of EXN2`")
+    parser.add_argument("--by", "--until", dest="until", metavar="DATE", default="", help="the due date")
     parser.add_argument(
-        "--from", dest="by", metavar="PARTY", type=word, default="support-provider", help="who asks (default: support-provider)"
+        "--from", dest="by", metavar="PARTY", type=word, default="support-provider", help="the requesting party (default: support-provider)"
     )
     entry_arguments(parser)
 
@@ -251,8 +255,10 @@ def _ask(options: argparse.Namespace) -> int:
 
 def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("event", metavar="EVENT", nargs="?", type=int, default=0, help="the event that asked for it, where several did")
-    parser.add_argument("--text", metavar="TEXT", default="", help="more about it")
+    parser.add_argument(
+        "event", metavar="EVENT", nargs="?", type=int, default=0, help="the event number of the request, if several are open"
+    )
+    parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
     _by_argument(parser)
     entry_arguments(parser)
 
@@ -264,13 +270,15 @@ def _arrived(options: argparse.Namespace) -> int:
 
 def _reply_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("party", metavar="PARTY", type=word, help=f"which vendor answers: its name, or {', '.join(VENDORS)}")
-    parser.add_argument("answer", metavar="ANSWER", type=word, help=f"{', '.join(REPLIES)} (it wants to know more)")
-    _text_argument(parser)
-    parser.add_argument("--number", metavar="NUMBER", default="", help="the number that the case has there")
-    parser.add_argument("--engineer", metavar="NAME", default="", help="who works on it there")
+    parser.add_argument("party", metavar="PARTY", type=word, help=f"the vendor that replied: its name, or {', '.join(VENDORS)}")
     parser.add_argument(
-        "--next", "--by", dest="until", metavar="DATE", default="", help="the day on which it goes on, or until which they wait"
+        "answer", metavar="ANSWER", type=word, help=f"{', '.join(REPLIES)} (`information`: the vendor needs more information)"
+    )
+    _text_argument(parser)
+    parser.add_argument("--number", metavar="NUMBER", default="", help="the vendor's ticket number")
+    parser.add_argument("--engineer", metavar="NAME", default="", help="the vendor's engineer")
+    parser.add_argument(
+        "--next", "--by", dest="until", metavar="DATE", default="", help="the date of the next update, or by which information is needed"
     )
     entry_arguments(parser)
 
@@ -295,16 +303,18 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
         "paths",
         metavar="PATH",
         nargs="+",
-        help="evidence, as for `supportable check`, or facts as FIELD=VALUE; what it does not speak of stays",
+        help="evidence, as for `supportable check`, or facts as FIELD=VALUE; other known facts are retained",
     )
-    parser.add_argument("--by", metavar="PARTY", type=word, default="customer", help="who gave it (default: customer)")
+    parser.add_argument("--by", metavar="PARTY", type=word, default="customer", help="the party that provided it (default: customer)")
     entry_arguments(parser)
 
 
 def _evidence(options: argparse.Namespace) -> int:
     facts = [one for one in options.paths if "=" in one and not Path(one).exists()]
     if 0 < len(facts) < len(options.paths):
-        raise UsageError("files and FIELD=VALUE cannot be given at once", None, "give one after the other; quote a value with spaces")
+        raise UsageError(
+            "files and FIELD=VALUE cannot be combined", None, "run the command once for each; quote values that contain spaces"
+        )
     return _judge_again(options, lambda case: stated(case.deployment, facts) if facts else options.paths)
 
 
@@ -332,14 +342,14 @@ def _component_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     parser.add_argument("name", metavar="NAME", nargs="?", default="", help="a product or a kind to add, such as DataKeeper or antivirus")
     kind_arguments(parser)
-    parser.add_argument("--by", metavar="PARTY", type=word, default="customer", help="who says so (default: customer)")
+    parser.add_argument("--by", metavar="PARTY", type=word, default="customer", help="the reporting party (default: customer)")
     entry_arguments(parser)
 
 
 def kind_arguments(parser: argparse.ArgumentParser) -> None:
     """Take what a product is that the packs do not know."""
-    parser.add_argument("--kind", metavar="KIND", default="", help="of a product that is not known: antivirus, storage-software, ...")
-    parser.add_argument("--maker", metavar="NAME", default="", help="who makes it")
+    parser.add_argument("--kind", metavar="KIND", default="", help="the kind of an unrecognised product: antivirus, storage-software, ...")
+    parser.add_argument("--maker", metavar="NAME", default="", help="the vendor of that product")
 
 
 def _component(options: argparse.Namespace) -> int:
@@ -360,7 +370,7 @@ def _component(options: argparse.Namespace) -> int:
 
 def _correct_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("event", metavar="EVENT", type=int, help="the number of the entry; `supportable case show` has them")
+    parser.add_argument("event", metavar="EVENT", type=int, help="the event number, as listed by `supportable case show`")
     parser.add_argument("--why", metavar="TEXT", required=True, help="what was wrong")
     _by_argument(parser)
     entry_arguments(parser)
@@ -373,7 +383,7 @@ def _correct(options: argparse.Namespace) -> int:
 
 def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("--why", metavar="TEXT", required=True, help="why it goes on")
+    parser.add_argument("--why", metavar="TEXT", required=True, help="the reason for reopening")
     _by_argument(parser)
     entry_arguments(parser)
 
@@ -386,14 +396,14 @@ def _reopen(options: argparse.Namespace) -> int:
 def _forget_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("events", metavar="EVENT", nargs="*", type=int, help="only these entries (default: all)")
-    parser.add_argument("--why", metavar="TEXT", required=True, help="by which rule, such as `kept for two years`")
+    parser.add_argument("--why", metavar="TEXT", required=True, help="the reason, such as `two-year retention period`")
     _by_argument(parser)
     entry_arguments(parser)
 
 
 def _forget(options: argparse.Namespace) -> int:
     if options.files:
-        remark("`--file` is not kept: a removal has no file, a note takes it")
+        remark("`--file` was ignored: attach the file to a note instead")
     at = now()
     with open_store(options) as store:
         case = load(store, options)
@@ -405,16 +415,18 @@ def _forget(options: argparse.Namespace) -> int:
 
 def _trial_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
-    parser.add_argument("paths", metavar="PATH", nargs="+", help="the environment of the trial: evidence of a deployment, which is judged")
-    parser.add_argument("--role", metavar="ROLE", type=word, required=True, help=f"what the environment is: {', '.join(ROLES)}")
+    parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence of the environment in which the trials ran")
+    parser.add_argument("--role", metavar="ROLE", type=word, required=True, help=f"the role of the environment: {', '.join(ROLES)}")
     parser.add_argument("--outcome", metavar="OUTCOME", type=word, required=True, help=f"{', '.join(OUTCOMES)}")
-    parser.add_argument("--count", metavar="N", type=int, default=1, help="so many trials with this outcome (default: 1)")
+    parser.add_argument("--count", metavar="N", type=int, default=1, help="the number of trials with this outcome (default: 1)")
     parser.add_argument("--environment", metavar="NAME", default="", help="a name for the environment (default: its deployment's name)")
-    parser.add_argument("--by", metavar="PARTY", type=word, default="support-provider", help="who made it (default: support-provider)")
-    parser.add_argument("--reason", metavar="TEXT", default="", help="why there was no outcome")
-    parser.add_argument("--every-time", action="store_true", help="the issue appears every time: two trials without it decide")
     parser.add_argument(
-        "--vouched-by", metavar="NAME", default="", help="who stands for a reference whose support is not shown by its facts"
+        "--by", metavar="PARTY", type=word, default="support-provider", help="the party that ran the trials (default: support-provider)"
+    )
+    parser.add_argument("--reason", metavar="TEXT", default="", help="why there was no outcome")
+    parser.add_argument("--every-time", action="store_true", help="the issue appears every time: two trials without it are conclusive")
+    parser.add_argument(
+        "--vouched-by", metavar="NAME", default="", help="the person who confirms that a reference with missing facts is supported"
     )
     entry_arguments(parser, "--evidence")
     parser.set_defaults(words_last=False)
@@ -441,7 +453,7 @@ def _trial(options: argparse.Namespace) -> int:
 def _close_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("--end", metavar="END", type=word, required=True, help=f"how it ended: {', '.join(ENDS)}")
-    parser.add_argument("--by", metavar="PARTY", type=word, help="who closed it (default: support-provider; the customer withdraws)")
+    parser.add_argument("--by", metavar="PARTY", type=word, help="who closed it (default: support-provider; customer for `withdrawn`)")
     _text_argument(parser)
     entry_arguments(parser)
 

@@ -22,7 +22,7 @@ def commands() -> Mapping[str, Command]:
     """Return these commands of `case`."""
     return {
         "letter": Command("write the letter that is due: an objection, a referral or a request", _letter_arguments, _letter),
-        "ticket": Command("write the fields of a case for another ticket system", _ticket_arguments, _ticket),
+        "ticket": Command("print a case as fields for a ticket system", _ticket_arguments, _ticket),
     }
 
 
@@ -32,11 +32,11 @@ _BY_ENDING = {".md": "markdown", ".eml": "eml", ".json": "json"}
 def _letter_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     parser.add_argument("--kind", metavar="KIND", type=word, default="", help=f"which letter: {', '.join(KINDS)} (default: the latest)")
-    parser.add_argument("--component", metavar="NAME", default="", help="the third-party component that it is about")
-    parser.add_argument("--to", metavar="PERSON", default="", help="who gets it: `Name <address>`, or either part alone")
-    parser.add_argument("--from", dest="sender", metavar="PERSON", default="", help="who signs it, written in the same way")
-    parser.add_argument("-o", "--output", metavar="FILE", help=f"write it to FILE; {', '.join(_BY_ENDING)} choose the format")
-    parser.add_argument("--force", action="store_true", help="replace a file that is there")
+    parser.add_argument("--component", metavar="NAME", default="", help="the third-party component that the letter is about")
+    parser.add_argument("--to", metavar="PERSON", default="", help="the recipient: `Name <address>`, or only one of the two")
+    parser.add_argument("--from", dest="sender", metavar="PERSON", default="", help="the sender, in the same format")
+    parser.add_argument("-o", "--output", metavar="FILE", help=f"write it to FILE; {', '.join(_BY_ENDING)} select the format")
+    parser.add_argument("--force", action="store_true", help="overwrite an existing file")
     store_arguments(parser, ("text", *_BY_ENDING.values()))
     parser.set_defaults(format="")
 
@@ -63,7 +63,7 @@ def _letter(options: argparse.Namespace) -> int:
         text = letter_forms.FORMS[options.format].write(letter) if letter else ""
     if output and letter:
         save_files([(output, text.encode())], options.force)
-        text = f"{case.id}: the {letter.due.title} is in {output}; nothing was sent\n"
+        text = f"{case.id}: the {letter.due.title} was saved to {output}; nothing was sent\n"
     print_report(text)
     if options.format != "json":
         for line in _remarks(case, choice):
@@ -77,7 +77,7 @@ def _remarks(case: CaseFile, choice: Choice) -> Iterator[str]:
         yield f"{case.id}: {'that letter is not' if choice.others else 'no letter is'} due."
         yield from (line for sentence in choice.not_yet for line in filled(sentence, width(), 2, 4))
         if case.ledger.state.is_open:
-            yield f"`supportable case next {name}` says what to record."
+            yield f"Run `supportable case next {name}` to see what to record."
     else:
         if due.done is None:
             about = f" --component {due.component.id}" * (len(case.components) > 1)

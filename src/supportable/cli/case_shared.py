@@ -31,20 +31,20 @@ def store_arguments(parser: argparse.ArgumentParser, formats: Sequence[str] = FO
     parser.add_argument(
         "--store",
         metavar="PLACE",
-        help="where cases are kept: a file, or postgresql://... (default: SUPPORTABLE_STORE, or your data folder)",
+        help="the case store: a file, or postgresql://... (default: SUPPORTABLE_STORE, or your data folder)",
     )
     format_argument(parser, formats)
 
 
 def format_argument(parser: argparse.ArgumentParser, formats: Sequence[str] = FORMATS) -> None:
     """Take one of the formats that a command has."""
-    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"what to print: {', '.join(formats)} (default: text)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(formats)} (default: text)")
     parser.set_defaults(formats=tuple(formats))
 
 
 def case_arguments(parser: argparse.ArgumentParser) -> None:
     """Take a case."""
-    parser.add_argument("case", metavar="CASE", help="the id of a case; `supportable case list` shows them")
+    parser.add_argument("case", metavar="CASE", help="the id of a case; `supportable case list` lists them")
     component_argument(parser)
     store_arguments(parser)
 
@@ -52,14 +52,14 @@ def case_arguments(parser: argparse.ArgumentParser) -> None:
 def component_argument(parser: argparse.ArgumentParser) -> None:
     """Take the third-party component that a command is about."""
     parser.add_argument(
-        "--component", metavar="NAME", default="", help="the third-party component, by product, maker or kind (default: the suspect)"
+        "--component", metavar="NAME", default="", help="the third-party component, by product, maker or kind (default: the suspected one)"
     )
 
 
 def entry_arguments(parser: argparse.ArgumentParser, files: str = "--file") -> None:
     """Take what every entry of a case may have: when it happened, who makes it, and files."""
     parser.add_argument("--at", metavar="TIME", help="when it happened, in local time: 14:30, `yesterday`, 2026-11-25T15:30 (default: now)")
-    parser.add_argument("--person", metavar="NAME", help="who makes this entry (default: SUPPORTABLE_PERSON, or your user name)")
+    parser.add_argument("--person", metavar="NAME", help="the author of this entry (default: SUPPORTABLE_PERSON, or your user name)")
     parser.add_argument(
         files,
         "--file",
@@ -67,7 +67,7 @@ def entry_arguments(parser: argparse.ArgumentParser, files: str = "--file") -> N
         metavar="FILE",
         action="append",
         default=[],
-        help="a file that belongs to it, and is kept with the case; up to 10 MB (repeatable)",
+        help="a file to attach and store with the case; up to 10 MB (repeatable)",
     )
     store_arguments(parser)
     parser.set_defaults(words_last=True)
@@ -91,7 +91,7 @@ def person(given: str | None) -> str:
 
 def judging_arguments(parser: argparse.ArgumentParser) -> None:
     """Take whose policy is to judge, and for which day."""
-    parser.add_argument("--issuer", type=named.issuer, metavar="ISSUER", default="", help="whose policy, where several issuers speak")
+    parser.add_argument("--issuer", type=named.issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
     question_arguments(parser)
 
 

@@ -33,25 +33,23 @@ from supportable.trials.decision import Goal, plan
 def commands() -> Mapping[str, Command]:
     """Return the commands of `reproduce`."""
     return {
-        "plan": Command("say how many trials a goal needs", _plan_arguments, _plan),
-        "run": Command("perform the trials of a lab file, in random order, until they decide", _run_arguments, _run),
-        "status": Command("decide by the trials of a case", case_arguments, _status),
-        "attribute": Command("say which component makes the issue appear, or what to try next", _attribute_arguments, _attribute),
+        "plan": Command("calculate how many trials are needed", _plan_arguments, _plan),
+        "run": Command("run the trials of a lab file until the result is conclusive", _run_arguments, _run),
+        "status": Command("show the results of the trials in a case", case_arguments, _status),
+        "attribute": Command("identify the component that causes the issue, or what to try next", _attribute_arguments, _attribute),
     }
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
     goal = Goal()
-    parser.add_argument("--rate", metavar="P", type=float, default=goal.rate, help=f"the least rate that matters (default: {goal.rate:g})")
+    parser.add_argument("--rate", metavar="P", type=float, default=goal.rate, help=f"the lowest rate to detect (default: {goal.rate:g})")
     parser.add_argument(
-        "--alpha", metavar="A", type=float, default=goal.alpha, help=f"risk of saying not reproduced, wrongly (default: {goal.alpha:g})"
+        "--alpha", metavar="A", type=float, default=goal.alpha, help=f"risk of a false `not reproduced` (default: {goal.alpha:g})"
     )
-    parser.add_argument(
-        "--beta", metavar="B", type=float, default=goal.beta, help=f"risk of saying reproduced, wrongly (default: {goal.beta:g})"
-    )
+    parser.add_argument("--beta", metavar="B", type=float, default=goal.beta, help=f"risk of a false `reproduced` (default: {goal.beta:g})")
     parser.add_argument(
         "--background", metavar="P", type=float, default=goal.background,
-        help=f"rate at which the same symptom shows for other reasons (default: {goal.background:g})",
+        help=f"rate at which the same symptom occurs for other reasons (default: {goal.background:g})",
     )  # fmt: skip
     format_argument(parser)
 
@@ -72,9 +70,9 @@ def _status(options: argparse.Namespace) -> int:
 
 def _run_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("lab", metavar="LAB", help="a lab file: environments, and the commands of a trial")
-    parser.add_argument("-o", "--output", metavar="FOLDER", required=True, help="where trials are kept; run again to resume")
+    parser.add_argument("-o", "--output", metavar="FOLDER", required=True, help="the folder for the results; run again to resume")
     parser.add_argument("--case", metavar="CASE", help="record the trials in this case")
-    parser.add_argument("--by", metavar="PARTY", default="support-provider", help="who makes them (default: support-provider)")
+    parser.add_argument("--by", metavar="PARTY", default="support-provider", help="the party that runs them (default: support-provider)")
     store_arguments(parser, PLAIN)
 
 

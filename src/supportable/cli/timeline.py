@@ -19,25 +19,25 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     from supportable.timeline.make import FORMATS
 
     parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence of one deployment, as for `check`")
-    parser.add_argument(
-        "--past", action="store_true", help="begin before the first known date instead of today (JSON and calendars always do)"
-    )
-    parser.add_argument("--from", "--since", dest="since", metavar="DATE", help="the first day to show")
-    parser.add_argument("--until", metavar="DATE", help="the last day to tell (default: after the last known date)")
+    parser.add_argument("--past", action="store_true", help="include the past instead of starting today (JSON and calendars always do)")
+    parser.add_argument("--from", "--since", dest="since", metavar="DATE", help="the first date to show")
+    parser.add_argument("--until", metavar="DATE", help="the last date to show (default: after the last known date)")
     question_arguments(
         parser,
-        as_of='the day to tell first, as "now" (default: today)',
-        known="count only what was published by then (default: today); `each-day`: tell each day as it could have been told on it",
+        as_of='the date to treat as "now" (default: today)',
+        known="use policy data as of this date (default: today); `each-day`: use the data available on each date",
     )
-    parser.add_argument("--full", action="store_true", help="the strict level by each issuer, too, and the clauses behind each change")
-    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"what to print: {', '.join(FORMATS)} (default: text)")
+    parser.add_argument(
+        "--full", action="store_true", help="also show each vendor's level without assumptions, and the rules behind each change"
+    )
+    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
     parser.add_argument(
         "-o",
         "--output",
         action="append",
         default=[],
         metavar="FILE",
-        help="also write FILE, its format by its ending, or FORMAT:FILE (repeatable)",
+        help="also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)",
     )
 
 
@@ -52,7 +52,7 @@ def run(options: argparse.Namespace) -> int:
     question = question_of(options, known_words=(EACH_DAY,))
     since, until = (day(one) if one is not None else None for one in (options.since, options.until))
     if since is not None and until is not None and until < since:
-        raise UsageError(f"`--until {until}` is before `--from {since}`", None, "the first day comes first")
+        raise UsageError(f"`--until {until}` is before `--from {since}`", None, "swap the two dates")
     found = make.timeline_of(options.paths, question, since=since, until=until)
     rendered = [(path, make.render(found, form, full=options.full, past=options.past)) for form, path in outputs]
     report = make.render(found, options.format, width(), full=options.full, past=options.past)

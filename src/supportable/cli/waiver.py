@@ -16,15 +16,15 @@ from supportable.cli.why_not import LEVELS
 
 def commands() -> dict[str, Command]:
     """Return the commands of this group."""
-    return {"request": Command("write the letter that asks an issuer for an exception to one clause", _request_arguments, _request)}
+    return {"request": Command("write a letter that asks a vendor for an exception to one rule", _request_arguments, _request)}
 
 
 def _request_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("clause", metavar="CLAUSE", help="the id of a clause in the way, as `supportable explain --why-not` lists them")
+    parser.add_argument("clause", metavar="CLAUSE", help="the id of a blocking rule, as listed by `supportable explain --why-not`")
     parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence of one deployment, as for `check`")
-    parser.add_argument("--to", metavar="LEVEL", default="full", help="the level to ask for: full or limited (default: full)")
+    parser.add_argument("--to", metavar="LEVEL", default="full", help="the level to request: full or limited (default: full)")
     question_arguments(parser)
-    parser.add_argument("-o", "--output", metavar="FILE", help="write the letter to FILE, and not to the terminal")
+    parser.add_argument("-o", "--output", metavar="FILE", help="write the letter to FILE instead of standard output")
 
 
 def _request(options: argparse.Namespace) -> int:
@@ -32,12 +32,12 @@ def _request(options: argparse.Namespace) -> int:
     from supportable.policy.clauses import Level
     from supportable.waivers import why_not
 
-    one_of(options.to, LEVELS, "level to ask for")
+    one_of(options.to, LEVELS, "support level to request")
     letter = why_not.request(options.clause, options.paths, Level[options.to.upper()], question_of(options))
     if options.output:
         save_text(Path(options.output), letter.text)
     else:
         print_report(letter.text)
     if letter.others:
-        sys.stderr.write(f"supportable: also in the way, and not in this letter: {', '.join(letter.others)}\n")
+        sys.stderr.write(f"supportable: other blocking rules, not covered by this letter: {', '.join(letter.others)}\n")
     return MET

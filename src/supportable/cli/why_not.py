@@ -16,7 +16,7 @@ LEVELS = ("full", "limited")
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments that `explain --why-not` has beside those of `explain`."""
     parser.add_argument(
-        "--why-not", metavar="LEVEL", help="of evidence at PATH: which clauses, if they read differently, would leave it at this level"
+        "--why-not", metavar="LEVEL", help="show which rules would have to change for the deployment at PATH to reach LEVEL"
     )
     parser.add_argument("--format", metavar="FORMAT", default="text", help="with --why-not: text or json (default: text)")
 
@@ -26,7 +26,7 @@ def run(options: argparse.Namespace) -> int:
     from supportable.policy.clauses import Level
     from supportable.waivers import why_not
 
-    one_of(options.why_not, LEVELS, "level to ask about")
+    one_of(options.why_not, LEVELS, "support level")
     one_of(options.format, why_not.FORMATS, "format")
     asked = why_not.why_not(options.words, Level[options.why_not.upper()], question_of(options))
     print_report(why_not.render(asked, options.format, width()))

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
 from supportable.evidence.words import read_in_words
 from supportable.pages.html import page
@@ -35,6 +36,7 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
     "answer_tone": lambda answer: TONES[shown_status(answer)],
     "now": now,
     "told": happenings,
+    "day": day_in_words,
     "remark": remark,
     "judged": judged,
     "last_known": last_known,

@@ -13,6 +13,7 @@ from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING
 
 from supportable.errors import SupportableError
+from supportable.evidence.names import issuer_name
 from supportable.pages.words import printable
 from supportable.timeline.answers import OverTime
 from supportable.timeline.said import said_periods
@@ -31,12 +32,12 @@ def render(whole: OverTime, *, full: bool = False) -> str:
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
-        raise SupportableError("a calendar needs `icalendar`", None, "pip install 'supportable[fleet]'") from None
+        raise SupportableError("calendar output needs the `icalendar` package", None, "pip install 'supportable[fleet]'") from None
     name = printable(whole.reading.deployment.name)
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
-    calendar.add("x-wr-calname", f"Support of {name}")
+    calendar.add("x-wr-calname", f"Support for {name}")
     days = list(_of_levels(whole.strict) if full or not whole.periods else _of_answers(whole))
     for day, summary, lines in days:
         event = Event()
@@ -45,8 +46,8 @@ def render(whole: OverTime, *, full: bool = False) -> str:
         calendar.add_component(event)
     if not days:
         note = Journal()
-        text = f"No answer changes on any day that was asked about; {NOT_SO}."
-        _fill(note, whole, whole.asked.as_of, f"{name} - nothing changes as far as anything is known", text)
+        text = f"The support status does not change in the requested period; {NOT_SO}."
+        _fill(note, whole, whole.asked.as_of, f"{name} - no known changes", text)
         calendar.add_component(note)
     made: bytes = calendar.to_ical()
     return made.decode()
@@ -62,7 +63,7 @@ def _of_answers(found: OverTime) -> Iterator[tuple[str, str, list[str]]]:
 def _of_levels(found: Timeline) -> Iterator[tuple[str, str, list[str]]]:
     for day in sorted({turn.day for course in found.courses for turn in course.turns}):
         turning = [(course, at) for course in found.courses for at, turn in enumerate(course.turns) if turn.day == day]
-        summary = "; ".join(f"{course.issuer}: {answer(course.spans[at + 1].verdict)}" for course, at in turning)
+        summary = "; ".join(f"{issuer_name(course.issuer)}: {answer(course.spans[at + 1].verdict)}" for course, at in turning)
         yield day, summary, [heading(found), *(line for course, at in turning for line in _description(course, at))]
 
 
@@ -77,7 +78,7 @@ def _fill(component: Component, found: OverTime, day: str, summary: str, descrip
 
 
 def _description(course: Course, at: int) -> Iterator[str]:
-    yield f"{course.issuer}: {level(course.spans[at].verdict)}"
+    yield f"{issuer_name(course.issuer)}: {level(course.spans[at].verdict)}"
     yield f"  then: {level(course.spans[at + 1].verdict)}"
     for one in happenings(course.turns[at]):
         yield from (f"  {event}" for event in one.happened)

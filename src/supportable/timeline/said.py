@@ -17,7 +17,7 @@ from supportable.timeline.answers import OverTime, Period
 from supportable.verdict.spans import EACH_DAY
 
 FOOTING = (
-    "Each day has the answer that `check` gives for it, with the facts of today and the usual assumptions for the rest. Vendors may "
+    "Each period shows the result of `check` for those dates, based on the current configuration and the usual assumptions. Vendors may "
     "change their dates at any time."
 )
 
@@ -27,8 +27,8 @@ _STATUS = {
     SUPPORTED: "supported",
     LIMITED: "limited support",
     NOT_SUPPORTED: "not supported",
-    OPEN: "open",
-    NOT_COVERED: "no document answers it",
+    OPEN: "more information needed",
+    NOT_COVERED: "not covered by any document",
 }
 
 
@@ -47,7 +47,7 @@ def asked_for(found: OverTime) -> str:
     """Return the day that is "now", and by what was known when."""
     asked = found.asked
     if asked.known == EACH_DAY:
-        return f"{day_in_words(asked.as_of)}; each day by what was published until then"
+        return f"{day_in_words(asked.as_of)}; each date uses the policy data available at that time"
     return days_in_words(asked.as_of, asked.known)
 
 
@@ -70,17 +70,17 @@ def _days(period: Period) -> str:
     first, last = (one and day_in_words(one) for one in (period.first, period.last))
     if first and last:
         return first if first == last else f"{first} to {last}"
-    return f"From {first}" if first else f"Until {last}" if last else "On every day"
+    return f"From {first}" if first else f"Until {last}" if last else "On all dates"
 
 
 def _status(answer: Answer) -> str:
     if answer.status == OPEN and answer.findings:
-        return "it depends on what you bought"
+        return "depends on your support contract"
     issuers = answer.involved if answer.status == SUPPORTED else [finding.issuer for finding in _deciding(answer)]
     said = f"{_STATUS[answer.status]} by {_names(issuers)}" if issuers else _STATUS[answer.status]
     worse = [finding.issuer for finding in answer.findings if answer.status == LIMITED and finding.status == NOT_SUPPORTED]
     if worse:
-        return f"{said}; support by {_names(worse)} depends on what you bought"
+        return f"{said}; support by {_names(worse)} depends on your support contract"
     return f"{said}, with conditions" if answer.conditions else said
 
 
@@ -100,18 +100,18 @@ def _news(answer: Answer, before: Answer | None) -> Iterator[tuple[str, str]]:
     # Each vendor that the status names gets a reason.
     explained = {finding.issuer for finding in deciding if finding.text not in old or old[finding.text].unless}
     standing = {finding.issuer: finding.text for finding in reversed(deciding) if finding.issuer not in explained}
-    as_before = [(f"As before: {text}", "") for text in dict.fromkeys(reversed(standing.values()))]
+    as_before = [(f"Still applies: {text}", "") for text in dict.fromkeys(reversed(standing.values()))]
     yield from () if explained else as_before
     for text, finding in {finding.text: finding for finding in (*deciding, *answer.findings)}.items():
         if text not in old or (finding.unless and not old[text].unless):
             yield (f"{text.rstrip('.')}, unless {finding.unless}." if finding.unless else text), finding.document
         elif old[text].unless and not finding.unless:
-            yield f"{text} The extended support for it has ended, too.", finding.document
+            yield f"{text} Extended support has also ended.", finding.document
     yield from as_before if explained else ()
     waived = [entry for entry in answer.fine if entry.by_waiver]
     yield from ((entry.text, "") for entry in waived if before is None or entry not in before.fine)
     staying = {entry.clause for entry in answer.findings} | {entry.clause for entry in waived}
     texts = {finding.text for finding in answer.findings}
-    yield from ((f"No longer: {text}", "") for text, finding in old.items() if finding.clause not in staying and text not in texts)
+    yield from ((f"No longer applies: {text}", "") for text, finding in old.items() if finding.clause not in staying and text not in texts)
     if not answer.findings and answer.status in (OPEN, NOT_COVERED):
         yield from ((text, "") for text in answer.not_covered[:REASONS_SHOWN] or [question.text for question in answer.questions[:1]])

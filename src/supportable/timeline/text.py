@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from supportable.answer.sentences import day_in_words
+from supportable.evidence.names import issuer_name
 from supportable.evidence.words import read_in_words
 from supportable.facts.fact import Unread
 from supportable.pages.words import counted, filled, printable
@@ -30,7 +32,8 @@ def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool =
         lines += [line for text, _ in one.news for line in filled(f"- {text}", width, 2, 4)]
     if full:
         return "\n".join([*lines, "", *filled(FOOTING, width), "", _strict(found.strict, width)])
-    more = "`--past` has the time before, " * (periods[0].first != found.asked.since) + "`--full` has the clauses, `plan` what to do."
+    past_hint = "`--past` for earlier periods, " * (periods[0].first != found.asked.since)
+    more = f"Use {past_hint}`--full` for the rules, or `plan` for what to change."
     return "\n".join([*lines, *_unread(found.reading.unread, width), "", *filled(f"{FOOTING} {more}", width)]) + "\n"
 
 
@@ -45,10 +48,10 @@ def _strict(found: Timeline, width: int) -> str:
     lines += [""]
     for course in speaking:
         answer = now(course, found.asked.as_of)
-        lines += filled(f"{course.issuer}: {answer}", width, 0, 2) if answer else []
+        lines += filled(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
     lines += filled(silent(found), width, 0, 2)
     for course in speaking:
-        lines += ["", f"Over time: {course.issuer}", *_course(course, width)]
+        lines += ["", f"Timeline for {issuer_name(course.issuer)}", *_course(course, width)]
     lines += [*_unread(found.unread, width), ""]
     for course in speaking:
         lines += filled(judged(course), width, 0, 2)
@@ -58,8 +61,8 @@ def _strict(found: Timeline, width: int) -> str:
 
 def judged(course: Course) -> str:
     """Return what an issuer's course was judged by, and where the turns are."""
-    by = f"judged by {counted(course.clauses, 'clause')} of {counted(course.documents, 'document')} of {course.issuer}"
-    return f"{by}; the answer changes on {counted(len(course.turns), 'day')}"
+    by = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
+    return f"{by}; the result changes on {counted(len(course.turns), 'date')}"
 
 
 def _course(course: Course, width: int) -> Iterator[str]:
@@ -71,7 +74,7 @@ def _course(course: Course, width: int) -> Iterator[str]:
 
 
 def _turn(turn: Turn, remarked: str, width: int) -> Iterator[str]:
-    yield f"    on {turn.day}{': ' + remarked if remarked else ''}"
+    yield f"    on {day_in_words(turn.day)}{': ' + remarked if remarked else ''}"
     for one in happenings(turn):
         for event in one.happened:
             yield from filled(event, width, 6, 8)
@@ -82,4 +85,4 @@ def _turn(turn: Turn, remarked: str, width: int) -> Iterator[str]:
         for clause in one.clauses[:CLAUSES_SHOWN]:
             yield from filled(clause, width, 8, 10)
         if len(one.clauses) > CLAUSES_SHOWN:
-            yield f"        and {counted(len(one.clauses) - CLAUSES_SHOWN, 'clause')} more; other formats name them"
+            yield f"        and {counted(len(one.clauses) - CLAUSES_SHOWN, 'more rule')}; other formats list them all"

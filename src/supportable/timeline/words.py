@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from supportable.answer.sentences import day_in_words
+from supportable.evidence.names import issuer_name
 from supportable.facts.dates import day_from
 from supportable.pages.words import printable
 from supportable.policy.clauses import Citation, Document
@@ -17,7 +19,7 @@ from supportable.verdict.spans import EACH_DAY, Course, Span, Timeline, Turn
 from supportable.verdict.turning_points import Cause, Event
 from supportable.verdict.words import CONFIDENCE_WORDS, Cited, answer, answer_for_programs, cited, dated
 
-NOT_SO = "that does not mean that it stays so"
+NOT_SO = "the status may still change"
 
 
 class HappeningLines(NamedTuple):
@@ -33,22 +35,23 @@ def heading(found: Timeline) -> str:
     """Return what is told, and by what was known when."""
     name = printable(found.deployment.name)
     if found.asked.known == EACH_DAY:
-        return f"{name} over time, each day as it could have been told on that day"
-    return f"{name} over time, by what was published until {found.asked.known}"
+        return f"{name} over time, using the policy data available on each date"
+    return f"{name} over time, policy data as of {day_in_words(found.asked.known)}"
 
 
 def days(span: Span) -> str:
     """Return the days of a span in words."""
     if span.first is None:
-        return "on every day" if span.last is None else f"before {day_from(span.last, 1)}"
-    return f"from {span.first} on" if span.last is None else f"from {span.first} to {span.last}"
+        return "on all dates" if span.last is None else f"before {day_in_words(day_from(span.last, 1))}"
+    first = day_in_words(span.first)
+    return f"from {first}" if span.last is None else f"from {first} to {day_in_words(span.last)}"
 
 
 def level(verdict: Verdict) -> str:
     """Return the answer of a span, with the issuer's words for it."""
     if not verdict.applies:
-        return "the documents say nothing"
-    label = f"its own words: {verdict.label}" if verdict.decided else verdict.label
+        return "not covered by any document"
+    label = f"the vendor's term: {verdict.label}" if verdict.decided else verdict.label
     return f"{answer(verdict)} - {label}"
 
 
@@ -62,7 +65,7 @@ def state(verdict: Verdict) -> str:
 def remark(course: Course, at: int) -> str:
     """Return what is to be said of a turn whose level is the same on both sides; empty for the others."""
     before, after = (course.spans[number].verdict for number in (at, at + 1))
-    return "the level stays, the issuer's words for it change" if answer_for_programs(before) == answer_for_programs(after) else ""
+    return "same level, but the vendor's term for it changes" if answer_for_programs(before) == answer_for_programs(after) else ""
 
 
 def now(course: Course, day: str) -> str:
@@ -70,23 +73,23 @@ def now(course: Course, day: str) -> str:
     span = course.on(day)
     if span is None:
         return ""
-    later = "" if span.last is None or span is course.spans[-1] else f"; it changes on {day_from(span.last, 1)}"
-    return f"on {day} {level(span.verdict)}{later}"
+    later = "" if span.last is None or span is course.spans[-1] else f"; it changes on {day_in_words(day_from(span.last, 1))}"
+    return f"on {day_in_words(day)}, {level(span.verdict)}{later}"
 
 
 def silent(found: Timeline) -> str:
     """Return which issuers say nothing on any day; empty where each says something."""
-    names = [one.issuer for one in found.courses if not one.speaks]
+    names = [issuer_name(one.issuer) for one in found.courses if not one.speaks]
     if not names:
-        return "" if found.courses else "no pack was asked"
-    return f"the documents of {', '.join(names)} say nothing about this deployment on any day"
+        return "" if found.courses else "no policy pack was checked"
+    return f"no document from {', '.join(names)} covers this deployment on any date"
 
 
 def last_known(course: Course) -> str:
     """Return up to which day anything is known of an issuer's documents that may be about the deployment."""
     if course.last is None:
-        return f"nothing that may be about this deployment begins or ends on a day that was asked about; {NOT_SO}"
-    return f"after {course.last} nothing more is known; {NOT_SO}"
+        return f"no relevant rule starts or ends in the requested period; {NOT_SO}"
+    return f"no changes are known after {day_in_words(course.last)}; {NOT_SO}"
 
 
 def happenings(turn: Turn) -> tuple[HappeningLines, ...]:
@@ -119,29 +122,30 @@ def _cited(citation: Citation, document: Document) -> Cited:
 
 def happened(event: Event, day: str) -> str:
     """Return an event in words; `day` is the first day on which it shows."""
-    before = day_from(day, -1)
+    since, before = day_in_words(day), day_in_words(day_from(day, -1))
     name = printable(event.name)
-    through = f"; {event.through} prevails where it applies" if event.through else ""
+    through = f"; {event.through} takes precedence where it applies" if event.through else ""
     if event.what == "document" and event.document is not None:
-        known = f"was published on {day}" if event.document.published == day else f"counts from {day} on, its own day is not known"
-        kind = {"published": known, "begins": f"came into force on {day}", "ends": f"ended on {before}"}[event.kind]
+        known = f"was published on {since}" if event.document.published == day else f"is used from {since} (exact publication date unknown)"
+        kind = {"published": known, "begins": f"took effect on {since}", "ends": f"ended on {before}"}[event.kind]
         confidence = CONFIDENCE_WORDS[event.document.confidence]
         date = f"{dated(event.document)}{'; ' + confidence if confidence else ''}"
         return f"document {event.document.id} {kind}: {event.document.title} ({date}){through}"
-    kind = {"published": f"was published on {day}", "withdrawn": f"was withdrawn on {day}", "begins": f"began on {day}"}.get(
+    kind = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"took effect on {since}"}.get(
         event.kind, f"ended on {before}"
     )
     if event.what == "row":
         items = f" ({', '.join(map(printable, event.items))})" if event.items else ""
-        return f"row {name} of the table {event.table} {kind}{items}{through}"
-    return f"{event.what} {name} {kind}{through}"
+        return f"row {name} of table {event.table} {kind}{items}{through}"
+    return f"{'rule' if event.what == 'clause' else event.what} {name} {kind}{through}"
 
 
 def moved(cause: Cause) -> str:
     """Return what a clause said before and says after."""
     left, leaves = (cause.pack.tier(one).level.word for one in (cause.left, cause.leaves))
-    before = {"true": "it was met", "false": f"it failed ({left})", "unknown": f"it was not checked (at worst {left})"}
-    after = {"true": "it is met", "false": f"it fails ({leaves})", "unknown": f"it is not checked (at worst {leaves})"}
-    then = before.get(cause.before, "it did not apply" if cause.before == "not-applicable" else "it was not there")
-    here = after.get(cause.after, "it does not apply" if cause.after == "not-applicable" else "it is not there")
-    return f"{cause.clause.id}: {then}, now {here}"
+    return f"{cause.clause.id}: {_outcome(cause.before, left)} before, {_outcome(cause.after, leaves)} now"
+
+
+def _outcome(outcome: str, level: str) -> str:
+    words = {"true": "met", "false": f"not met ({level})", "unknown": f"not checked (at worst {level})", "not-applicable": "not applicable"}
+    return words.get(outcome, "not in effect")

@@ -116,7 +116,7 @@ def attribute(
     >>> stack = differences({"cluster": "vcs", "os": "2003", "storage": "a"}, {"cluster": "mscs", "os": "2008", "storage": "b"})
     >>> step = attribute(stack, [], Goal())
     >>> sorted(step.next), step.why
-    (['cluster', 'os', 'storage'], 'the issue has to appear in the subject environment first')
+    (['cluster', 'os', 'storage'], 'the issue must be reproduced in the subject environment first')
     >>> clean = [(frozenset(one), "not-appeared") for one in ([], ["os"], ["os", "storage"]) for _ in range(80)]
     >>> shown = [(frozenset(one), "appeared") for one in (["cluster", "os", "storage"], ["cluster", "os"], ["cluster"])]
     >>> attribute(stack, clean + shown, Goal()).causes
@@ -143,7 +143,7 @@ def attribute(
 def _by_configuration(names: tuple[str, ...], trials: Iterable[tuple[Configuration, str]]) -> dict[Configuration, list[str]]:
     twice = [name for number, name in enumerate(names) if name in names[:number]]
     if twice:
-        raise UsageError(f"component `{twice[0]}` is named twice among the differences", hint="name each component once")
+        raise UsageError(f"component `{twice[0]}` is listed twice among the differences", hint="list each component once")
     made: dict[Configuration, list[str]] = {}
     for components, outcome in trials:
         configuration = frozenset(components)
@@ -184,7 +184,7 @@ class _Search:
 
     def step(self, causes: Collection[str] | None, contradiction: str | None) -> Attributed:
         shown = None if causes is None else tuple(name for name in self.names if name in causes)
-        why = contradiction or f"the issue appears with {_listed(shown or ())} as in the subject, and not with less of that"
+        why = contradiction or f"the issue appears with {_listed(shown or ())} as in the subject, and not if any of them is changed"
         return Attributed(
             causes=shown,
             next=None,
@@ -203,9 +203,9 @@ class _Search:
         for configuration, whose in ((subject, "subject"), (reference, "reference")):
             reason = self.reason(configuration)
             if reason is not None:
-                return f"the {whose} environment itself is said to be impossible: {reason}"
-        if not self.appears(subject, "the issue has to appear in the subject environment first"):
-            return "the issue is not reproduced in the subject environment, so there is nothing to attribute"
+                return f"the {whose} environment itself is marked as impossible to build: {reason}"
+        if not self.appears(subject, "the issue must be reproduced in the subject environment first"):
+            return "the issue is not reproduced in the subject environment, so no cause can be identified"
         if self.appears(reference, "the issue must not appear in the reference environment"):
             return "the issue is reproduced in the reference environment too, so no difference between the two causes it"
         return None
@@ -246,13 +246,15 @@ class _Search:
         rest = enough
         while True:
             alone = frozenset(kept)
-            if not rest or (self.possible(alone) and self.appears(alone, f"is {_listed(kept)} of the subject enough?")):
+            if not rest or (
+                self.possible(alone) and self.appears(alone, f"is {_listed(kept)} from the subject enough to cause the issue?")
+            ):
                 return kept
             # Without any of `rest` the issue does not appear (or that cannot be built), with all of it it does.
             least, most = 0, len(rest)
             while between := [cut for cut in range(least + 1, most) if self.possible(frozenset(rest[:cut] + kept))]:
                 cut = min(between, key=lambda one: (abs(2 * one - least - most), one))
-                why = f"one of {_listed(rest[least:most])} is needed, this halves them"
+                why = f"one of {_listed(rest[least:most])} is needed for the issue; this trial narrows it down"
                 if self.appears(frozenset(rest[:cut] + kept), why):
                     most = cut
                 else:
@@ -265,7 +267,9 @@ class _Search:
         for name in needed:
             for gone in self.removals(name, needed):
                 left = [one for one in needed if one not in gone]
-                if left and self.appears(frozenset(left), f"is {_listed(sorted(gone))} of the subject needed beside {_listed(left)}?"):
+                if left and self.appears(
+                    frozenset(left), f"is {_listed(sorted(gone))} from the subject needed in addition to {_listed(left)}?"
+                ):
                     return left
         return None
 

@@ -107,7 +107,7 @@ class _Output:
         tail = tail[max(len(tail) - OUTPUT_MAX // 2, _MARGIN // 4) :]
         tail = tail.partition("\n")[2] if "\n" in tail else tail.partition(" ")[2]
         kept = len(head.encode()) + len(tail.encode())
-        return f"{head}\n[about {self.length - kept} of {self.length} bytes left out here]\n{tail}"
+        return f"{head}\n[about {self.length - kept} of {self.length} bytes omitted]\n{tail}"
 
 
 def _without(data: bytes, secrets: list[str]) -> str:

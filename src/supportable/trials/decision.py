@@ -111,7 +111,7 @@ def check_goal(goal: Goal) -> None:
     >>> check_goal(Goal(rate=0.1, background=0.2))
     Traceback (most recent call last):
     supportable.errors.UsageError: rate `0.1` is not above background `0.2`
-    hint: the rate that matters must be higher than the rate at which the symptom shows anyway
+    hint: the rate to detect must be higher than the rate at which the symptom occurs for other reasons
     """
     _check_possible(goal)
     for name in ("alpha", "beta"):
@@ -121,7 +121,7 @@ def check_goal(goal: Goal) -> None:
     if trials > TRIALS_MAX:
         raise UsageError(
             f"rate `{goal.rate:g}` against background `{goal.background:g}` needs about {trials:,.0f} trials, more than {TRIALS_MAX:,}",
-            hint="choose a higher `--rate`, or remove what else shows the same symptom and lower `--background`",
+            hint="choose a higher `--rate`, or eliminate other causes of the symptom and lower `--background`",
         )
 
 
@@ -129,19 +129,19 @@ def _check_possible(goal: Goal) -> None:
     # Written so that "not a number" fails each comparison.
     if not 0 < goal.rate < 1:
         # One attempt without an issue of rate 1 would decide, and one odd run mislead.
-        hint = "say `--rate 0.9` for an issue that appears every time" if goal.rate == 1 else "say `--rate 0.1` for one attempt of ten"
+        hint = "use `--rate 0.9` for an issue that appears every time" if goal.rate == 1 else "use `--rate 0.1` for one attempt in ten"
         raise UsageError(f"rate `{goal.rate:g}` is not between 0 and 1", hint=hint)
     if not 0 <= goal.background < 1:
-        raise UsageError(f"background `{goal.background:g}` is not between 0 and 1", hint="leave it out if nothing else shows the symptom")
+        raise UsageError(f"background `{goal.background:g}` is not between 0 and 1", hint="omit it if nothing else causes the symptom")
     if goal.background >= goal.rate:
         raise UsageError(
             f"rate `{goal.rate:g}` is not above background `{goal.background:g}`",
-            hint="the rate that matters must be higher than the rate at which the symptom shows anyway",
+            hint="the rate to detect must be higher than the rate at which the symptom occurs for other reasons",
         )
     for name in ("alpha", "beta"):
         risk = getattr(goal, name)
         if not 0 < risk <= 0.5:
-            raise UsageError(f"{name} `{risk:g}` is not between 0 and 0.5", hint=f"say `--{name} 0.05` for one wrong answer of twenty")
+            raise UsageError(f"{name} `{risk:g}` is not between 0 and 0.5", hint=f"use `--{name} 0.05` for one wrong result in twenty")
 
 
 def _divergence(true: float, other: float) -> float:
@@ -204,7 +204,9 @@ def _run(outcomes: Iterable[str], walk: _Walk) -> _Ran:
         else:
             near = nearest(str(one), OUTCOMES)
             known = ", ".join(f"`{name}`" for name in OUTCOMES)
-            raise UsageError(f"unknown outcome of a trial `{one}`", hint=f"did you mean `{near}`? All: {known}" if near else f"use {known}")
+            raise UsageError(
+                f"unknown outcome of a trial `{one}`", hint=f"did you mean `{near}`? Valid values: {known}" if near else f"use {known}"
+            )
         if after is None and (topped or bottomed):
             outcome, after = (REPRODUCED if topped else NOT_REPRODUCED), appeared + not_appeared + no_outcome
     return _Ran(counts=Count(appeared, not_appeared, no_outcome), outcome=outcome, after=after, topped=topped, bottomed=bottomed)
@@ -450,10 +452,10 @@ def _fixed_size(goal: Goal) -> tuple[int, int]:
 
 
 _IN_BOTH = {
-    (REPRODUCED, REPRODUCED): "reproduced in both environments: what only the subject has is not needed for the issue",
-    (REPRODUCED, NOT_REPRODUCED): "reproduced only in the subject environment: something that only the subject has is needed for the issue",
-    (NOT_REPRODUCED, REPRODUCED): "reproduced only in the reference environment: the subject does not show what was reported",
-    (NOT_REPRODUCED, NOT_REPRODUCED): "reproduced in neither environment: if it appears, then more rarely than asked for",
+    (REPRODUCED, REPRODUCED): "reproduced in both environments: the differences between them do not cause the issue",
+    (REPRODUCED, NOT_REPRODUCED): "reproduced only in the subject environment: a difference between the two environments causes the issue",
+    (NOT_REPRODUCED, REPRODUCED): "reproduced only in the reference environment: the subject does not show the reported issue",
+    (NOT_REPRODUCED, NOT_REPRODUCED): "reproduced in neither environment: if the issue occurs, it is rarer than the rate to detect",
 }
 
 
@@ -461,20 +463,22 @@ def compare(subject: Decision, reference: Decision) -> str:
     """Say in words what the decisions for the two environments mean together.
 
     >>> compare(decide(["appeared"], Goal()), decide(["not-appeared"] * 29, Goal()))
-    'reproduced only in the subject environment: something that only the subject has is needed for the issue'
+    'reproduced only in the subject environment: a difference between the two environments causes the issue'
     >>> compare(decide(["appeared"], Goal()), decide([], Goal()))
-    'reproduced in the subject environment, undecided in the reference environment: 1 more trial there at least'
+    'reproduced in the subject environment, undecided in the reference environment: at least 1 more trial needed there'
     """
     both = _IN_BOTH.get((subject.outcome, reference.outcome))
     if both is not None:
         return both
     if subject.outcome == reference.outcome == UNDECIDED:
-        return f"undecided in both environments: {_trials(subject)} in the subject and {_trials(reference)} in the reference at least"
+        return (
+            f"undecided in both environments: at least {_trials(subject)} needed in the subject and {_trials(reference)} in the reference"
+        )
     known, where, open_, elsewhere = (
         (subject, "subject", reference, "reference") if reference.outcome == UNDECIDED else (reference, "reference", subject, "subject")
     )
     said = known.outcome.replace("-", " ")
-    return f"{said} in the {where} environment, undecided in the {elsewhere} environment: {_trials(open_)} there at least"
+    return f"{said} in the {where} environment, undecided in the {elsewhere} environment: at least {_trials(open_)} needed there"
 
 
 def _trials(decision: Decision) -> str:

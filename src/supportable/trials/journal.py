@@ -84,7 +84,7 @@ class Journal:
 def read_trials(folder: Path) -> tuple[Trial, ...]:
     """Return the finished trials of an output folder in the order in which they were performed."""
     path = folder / JOURNAL
-    with _explain_errors(path, "read"):
+    with _explain_errors(path, reading=True):
         data = path.read_bytes()
     return tuple(trial for _, trial in _kept(data[: data.rfind(b"\n") + 1], path).trials)
 
@@ -109,18 +109,20 @@ def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
         import fcntl
     except ImportError:
         # Windows has neither these locks nor groups of processes that end together.
-        raise TrialsError("labs run on Linux and macOS only", Place(str(folder)), "run it there, or in WSL") from None
+        raise TrialsError("labs run on Linux and macOS only", Place(str(folder)), "on Windows, use WSL") from None
     path = folder / JOURNAL
     with _explain_errors(path):
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if not path.exists() and any(folder.iterdir()):
-            raise TrialsError("the output folder is not empty and holds no journal", Place(str(folder)), "name a new folder")
+            raise TrialsError("the output folder is not empty and contains no journal", Place(str(folder)), "specify a new folder")
         stream = path.open("a+b", buffering=0)
     with stream:
         try:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError:
-            raise TrialsError("another run is writing here", Place(str(path)), "wait for it to end, or name another folder") from None
+            raise TrialsError(
+                "another run is writing to this folder", Place(str(path)), "wait for it to finish, or specify another folder"
+            ) from None
         with _explain_errors(path):
             stream.seek(0)
             data = stream.read()
@@ -132,7 +134,7 @@ def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
             yield Journal(folder, stream, _matching(_kept(whole, path), lab, path))
             return
         if lab.seed is None:
-            raise TrialsError("a new run needs a seed", Place(lab.file), "write `seed: 1` into the lab file")
+            raise TrialsError("a new run needs a seed", Place(lab.file), "add `seed: 1` to the lab file")
         journal = Journal(
             folder, stream, Kept(lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started, trials=(), open_trials=(), up=(), lines=0)
         )
@@ -143,11 +145,11 @@ def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
 
 def _matching(kept: Kept, lab: Lab, path: Path) -> Kept:
     if kept.sha256 != lab.sha256:
-        message = f"`{lab.file}` is not the lab file that these trials began with on {kept.started}"
-        raise TrialsError(message, Place(str(path), 1), "put that lab file back to go on, or begin anew in another folder")
+        message = f"`{lab.file}` is not the lab file that these trials were started with on {kept.started}"
+        raise TrialsError(message, Place(str(path), 1), "restore that lab file to resume, or start again in another folder")
     named = {name for _, name in kept.open_trials} | set(kept.up) | {trial.environment for _, trial in kept.trials}
     for stray in sorted(named - {one.name for one in lab.environments}):
-        raise TrialsError(f"the lab file has no environment `{stray}`", Place(str(path)), "restore the journal, or begin anew")
+        raise TrialsError(f"the lab file has no environment `{stray}`", Place(str(path)), "restore the journal, or start again")
     return kept
 
 
@@ -172,7 +174,7 @@ def _kept(data: bytes, path: Path) -> Kept:
                 case "trial":
                     trial_number = int(body["number"])
                     if trial_number in trials:
-                        raise ValueError(f"trial {trial_number} stands in it twice")
+                        raise ValueError(f"trial {trial_number} is listed twice")
                     trials[trial_number] = Trial.from_body(body)
                     opened.pop(trial_number, None)
                 case "up":
@@ -181,10 +183,10 @@ def _kept(data: bytes, path: Path) -> Kept:
                     up.pop(str(body["environment"]), None)
         except (ValueError, KeyError, TypeError, RecursionError) as error:
             what = f"`{error.args[0]}` is missing" if isinstance(error, KeyError) else str(error).splitlines()[0]
-            hint = "somebody changed this file; restore it, or begin anew in another folder"
-            raise TrialsError(f"the journal cannot be read here: {what}", Place(str(path), number), hint) from None
+            hint = "the file was modified; restore it, or start again in another folder"
+            raise TrialsError(f"invalid journal entry: {what}", Place(str(path), number), hint) from None
     if head is None:
-        raise TrialsError("the journal is empty", Place(str(path)), "begin anew in another folder")
+        raise TrialsError("the journal is empty", Place(str(path)), "start again in another folder")
     return Kept(
         lab=str(head["lab"]),
         sha256=str(head["sha256"]),
@@ -201,32 +203,30 @@ def _head(body: object) -> Mapping[str, object]:
     if not isinstance(body, dict) or body.get("kind") != "lab":
         raise ValueError("it does not begin with a line about the lab")
     if body.get("format") != FORMAT:
-        raise ValueError(f"it has format `{body.get('format')}`, this program reads {FORMAT}")
+        raise ValueError(f"it has format `{body.get('format')}`, but this version reads format {FORMAT}")
     for key in ("lab", "sha256", "seed", "started"):
         if not isinstance(body[key], int if key == "seed" else str):
-            raise ValueError(f"`{key}` is not what it should be")
+            raise ValueError(f"`{key}` has the wrong type")
     return body
 
 
 def _known(body: object) -> str:
     kind = body.get("kind") if isinstance(body, dict) else None
     if kind not in _KINDS:
-        raise ValueError(f"unknown kind of line `{kind}`")
+        raise ValueError(f"unknown kind of entry `{kind}`")
     return str(kind)
 
 
 @contextmanager
-def _explain_errors(path: Path, what: str = "kept") -> Iterator[None]:
+def _explain_errors(path: Path, *, reading: bool = False) -> Iterator[None]:
     """Turn an error of the file system into one sentence."""
     try:
         yield
     except OSError as error:
-        hint = (
-            "what was kept before is whole; make room or rights, and run it again to go on"
-            if what == "kept"
-            else "name the output folder of a run"
-        )
-        raise TrialsError(f"it cannot be {what}: {reason_of(error)}", Place(str(path)), hint) from None
+        if reading:
+            raise TrialsError(f"cannot be read: {reason_of(error)}", Place(str(path)), "specify the output folder of a run") from None
+        hint = "earlier results are intact; free disk space or fix the permissions, then run the command again to resume"
+        raise TrialsError(f"cannot be written: {reason_of(error)}", Place(str(path)), hint) from None
 
 
 def _sync_folder(folder: Path) -> None:

@@ -70,7 +70,7 @@ def read_lab(path: Path) -> Lab:
     try:
         data = path.read_bytes()
     except OSError as error:
-        hint = "name a lab file; `docs/labs.md` shows one"
+        hint = "specify a lab file; see `docs/labs.md` for an example"
         raise LabError([Problem(f"the lab file cannot be read: {reason_of(error)}", Place(str(path)), hint)]) from None
     problems = Problems()
     tree, found = read_marked(data, str(path))
@@ -79,7 +79,7 @@ def read_lab(path: Path) -> Lab:
     if isinstance(tree, Table):
         lab = _lab(tree, path, hashlib.sha256(data).hexdigest(), problems)
     elif tree is not None or not problems:
-        problems.say("a lab file is a mapping", tree.place if tree else Place(str(path)), "start with `lab: NAME`")
+        problems.say("a lab file must be a mapping", tree.place if tree else Place(str(path)), "start with `lab: NAME`")
     if problems or lab is None:
         raise LabError(problems)
     return lab
@@ -104,7 +104,7 @@ def _lab(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
 def _goal(tree: Table, problems: Problems) -> Goal:
     node = tree.get("goal")
     if not isinstance(node, Table):
-        problems.say("`goal` is missing or no mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
+        problems.say("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
         return Goal(1, 0.5, 0.5)
     known_keys(node, _GOAL, problems)
     values: dict[str, float | None] = {}
@@ -114,7 +114,7 @@ def _goal(tree: Table, problems: Problems) -> Goal:
             continue
         number = _number(node, key, problems)
         if number is not None and not (0 <= number < 1 if key == "background" else 0 < number < 1 or (key == "rate" and number == 1)):
-            problems.say(f"`{key}` of the goal is a share", place_of(node, key), "write a number between 0 and 1, as 0.05")
+            problems.say(f"`{key}` of the goal must be a probability", place_of(node, key), "write a number between 0 and 1, such as 0.05")
             number = None
         values[key] = number
     rate, background = values["rate"], values["background"]
@@ -131,7 +131,7 @@ def _limits(tree: Table, problems: Problems) -> dict[str, float]:
     if node is None:
         return limits
     if not isinstance(node, Table):
-        problems.say("`time_limits_s` is a mapping", node.place, "write `time_limits_s: {trigger: 30, probe: 30}`")
+        problems.say("`time_limits_s` must be a mapping", node.place, "write `time_limits_s: {trigger: 30, probe: 30}`")
         return limits
     known_keys(node, tuple(LIMITS_S), problems)
     for step in LIMITS_S:
@@ -153,12 +153,14 @@ def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Enviro
     found = []
     for name, entry in node.pairs:
         if not _NAME.fullmatch(name.text):
-            problems.say(f"`{name.text}` is no name of an environment", name.place, "use letters, digits, `-`, `_` and `.`, at most 64")
+            problems.say(
+                f"`{name.text}` is not a valid environment name", name.place, "use letters, digits, `-`, `_` and `.`, at most 64 characters"
+            )
         if isinstance(entry, Table):
             found.append(_environment(name, entry, folder, problems))
         else:
             problems.say(
-                f"the environment `{name.text}` is a mapping", entry.place, "write `role:`, `deployment:`, `trigger:` and `probe:`"
+                f"the environment `{name.text}` must be a mapping", entry.place, "write `role:`, `deployment:`, `trigger:` and `probe:`"
             )
     roles = [one.role for one in found]
     if len(found) == len(node.pairs) and all(roles):
@@ -166,7 +168,7 @@ def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Enviro
             problems.say(
                 f"{roles.count('subject')} environments have the role `subject`",
                 node.place,
-                "give it to the one with the issue, and only to it",
+                "give that role only to the environment that has the issue",
             )
         if roles.count("reference") > 1:
             problems.say(f"{roles.count('reference')} environments have the role `reference`", node.place, "give the others `role: other`")
@@ -181,12 +183,12 @@ def _environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -
         role = ""
     host = _text(entry, "host", problems, optional=True)
     if host.startswith("-") or re.search(r"\s", host):
-        problems.say(f"`{host}` is not a host", place_of(entry, "host"), "write `user@host` or a name of your SSH configuration")
+        problems.say(f"`{host}` is not a host", place_of(entry, "host"), "write `user@host` or a host alias from your SSH configuration")
     commands = tuple((step, _text(entry, step, problems, optional=step not in ("trigger", "probe"))) for step in LIMITS_S)
     variables = _pairs(entry, "variables", problems)
     for key, _ in variables:
         if not _VARIABLE.fullmatch(key):
-            problems.say(f"`{key}` is not a name of a variable", place_of(entry, "variables"), "use letters, digits and `_`")
+            problems.say(f"`{key}` is not a valid variable name", place_of(entry, "variables"), "use letters, digits and `_`")
     return Environment(
         name=name.text,
         role=role,
@@ -204,12 +206,12 @@ def _deployment(entry: Table, folder: Path, problems: Problems) -> Path:
     path = folder / written
     if not written:
         return path
-    hint = "the path counts from the folder of the lab file"
+    hint = "the path is relative to the folder of the lab file"
     try:
         if path.is_file():
             path.open("rb").close()
         elif not path.is_dir():
-            problems.say(f"there is no deployment `{written}`", place_of(entry, "deployment"), hint)
+            problems.say(f"the deployment `{written}` does not exist", place_of(entry, "deployment"), hint)
     except (OSError, ValueError) as error:
         why = getattr(error, "strerror", None) or str(error)
         problems.say(f"the deployment `{written}` cannot be read: {why}", place_of(entry, "deployment"), hint)
@@ -221,7 +223,7 @@ def _pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str],
     if node is None:
         return ()
     if not isinstance(node, Table) or not all(isinstance(value, Scalar) for _, value in node.pairs):
-        problems.say(f"`{key}` is a mapping of words", node.place, f"write `{key}: {{NAME: value}}`")
+        problems.say(f"`{key}` must map names to plain values", node.place, f"write `{key}: {{NAME: value}}`")
         return ()
     return tuple((name.text, _sound(value, key, problems)) for name, value in node.pairs if isinstance(value, Scalar))
 
@@ -229,14 +231,16 @@ def _pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str],
 def _text(table: Table, key: str, problems: Problems, optional: bool = False) -> str:
     if optional and table.get(key) is None:
         return ""
-    node = needed(table, key, problems, f"write `{key}: ...`, or leave it out" if optional else None)
+    node = needed(table, key, problems, f"write `{key}: ...`, or omit it" if optional else None)
     return _sound(node, key, problems).strip() if node is not None else ""
 
 
 def _sound(node: Scalar, key: str, problems: Problems) -> str:
     """Return the text as a command or variable can carry it."""
     if "\0" in node.text or any("\ud800" <= character <= "\udfff" for character in node.text):
-        problems.say(f"`{key}` holds a character that no command can carry", node.place, "remove the zero byte or broken character")
+        problems.say(
+            f"`{key}` contains a character that cannot be passed to a command", node.place, "remove the null byte or invalid character"
+        )
         return ""
     return node.text
 
@@ -254,6 +258,6 @@ def _whole(table: Table, key: str, otherwise: int | None, least: int, problems: 
         return otherwise
     text = _text(table, key, problems)
     if text and (not re.fullmatch(r"\d{1,18}", text, re.ASCII) or int(text) < least):
-        problems.say(f"`{text}` is not a whole number from {least}", place_of(table, key), f"write `{key}: 20`")
+        problems.say(f"`{text}` is not an integer of at least {least}", place_of(table, key), f"write `{key}: 20`")
         return otherwise
     return int(text) if text else otherwise

@@ -196,7 +196,7 @@ class _Performer:
         self._keep_apart(steps)
         self.journal.write("down", environment=name, reason=why)
         if why:
-            self._tell(steps, "tear_down_once", sentence=f"`{name}` may still be up: {why}")
+            self._tell(steps, "tear_down_once", sentence=f"`{name}` may still be running: {why}")
 
     def _run(self, steps: _Steps, step: str) -> str:
         """Run a step where the environment has a command for it; return why it failed, `""` when it did not."""
@@ -244,11 +244,11 @@ class _Performer:
         if self.failures[name] >= FAILURES_AT_MOST:
             self.left_alone.add(name)
             times = f"{FAILURES_AT_MOST} times in a row"
-            sentence = f"`{name}` is left alone: it could not be set up or torn down {times}, the last time because {why}"
+            sentence = f"`{name}` is skipped: set-up or tear-down failed {times}; last error: {why}"
             self.journal.write("step", environment=name, step="left alone", reason=sentence, evidence=[])
             self._tell(steps, "left_alone", sentence=sentence)
         elif not_torn_down:
-            self._tell(steps, "tear_down", sentence=f"the next trial in `{name}` may not begin clean: {not_torn_down}")
+            self._tell(steps, "tear_down", sentence=f"the next trial in `{name}` may not start from a clean state: {not_torn_down}")
 
     def _tell(self, steps: _Steps, step: str, outcome: str = "", sentence: str = "") -> None:
         at_most = len(self.environments) * self.lab.trials_at_most

@@ -57,9 +57,9 @@ class Trial(NamedTuple):
         environment, outcome, at, by = (_word(body, key) for key in ("environment", "outcome", "at", "by"))
         reason = _word(body, "reason", may_be_empty=True)
         if outcome not in OUTCOMES:
-            raise ValueError(f"`{outcome}` is not an outcome of a trial")
+            raise ValueError(f"`{outcome}` is not a valid trial outcome")
         if (outcome == NO_OUTCOME) is not bool(reason):
-            raise ValueError("a trial has a reason exactly when it has no outcome")
+            raise ValueError("a trial must have a reason if and only if it has no outcome")
         evidence, components = body.get("evidence"), body.get("components")
         if not isinstance(evidence, list) or not all(isinstance(one, Mapping) for one in evidence):
             raise ValueError("`evidence` of a trial is not a list of files")
@@ -73,5 +73,5 @@ class Trial(NamedTuple):
 def _word(table: Mapping[str, object], key: str, may_be_empty: bool = False) -> str:
     value = table.get(key)
     if not isinstance(value, str) or not (value or may_be_empty):
-        raise ValueError(f"`{key}` of a trial is missing or no text")
+        raise ValueError(f"`{key}` of a trial is missing or not a string")
     return value

@@ -10,6 +10,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
+from supportable.answer.sentences import day_in_words
+from supportable.evidence.names import issuer_name
 from supportable.facts.conditions import Always
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
@@ -42,45 +44,45 @@ def render(one: InTheWay, deployment: Deployment, level: Level, as_of: str, know
     lines = [
         f"# Request for a written exception to {code(clause.id)}",
         "",
-        f"To: {prose(pack.issuer)}, {blank('who decides on exceptions')}  ",
+        f"To: {prose(issuer_name(pack.issuer))}, {blank('the person who approves exceptions')}  ",
         f"From: {blank('name, company, support contract')}  ",
-        f"Date: {blank('day')}",
+        f"Date: {blank('date')}",
         "",
-        f"We ask for a written exception to one clause of your policy, for the deployment {name}, until {blank('day')}.",
-        f'By your documents as published until {known}, and for {as_of}, this clause leaves it at "{prose(one.tier.label)}" '
-        f"({one.tier.level.word}). We ask for {prose(_asked_for(pack, level))}.",
+        f"We request a written exception to one rule of your policy for the deployment {name}, until {blank('date')}.",
+        f"According to your documents as of {day_in_words(known)}, this rule limits its support on {day_in_words(as_of)} to "
+        f'"{prose(one.tier.label)}" ({one.tier.level.word}). We request {prose(_asked_for(pack, level))}.',
         "",
-        "## The clause",
+        "## The rule",
         "",
         *_clause(one),
         "",
-        "## What runs",
+        "## Our configuration",
         "",
-        "These are the facts that the clause asks for, and where each was read:",
+        "These are the facts that the rule depends on, with their sources:",
         "",
         *_facts(one),
         "",
-        "## What does not hold",
+        "## The requirement that is not met",
         "",
-        "The clause asks, as we understand it:",
+        "As we understand it, the rule requires:",
         "",
         *(f"    {line}" for line in condition_lines(clause.requires or Always(FALSE))),
         "",
-        "By the facts above, that does not hold here.",
+        "Our configuration does not meet this requirement.",
         *(f"\n- {prose(row)}" for row in rows_beside(finding)),
         "",
-        "## What we ask for",
+        "## Our request",
         "",
         *_readings(one),
         "",
-        "## What we do meanwhile",
+        "## Mitigation",
         "",
-        blank("how the risk behind the clause is kept low, who watches it, and when the exception will no longer be needed"),
+        blank("how you limit the risk that the rule addresses, who monitors it, and when the exception will no longer be needed"),
         "",
-        "## If you grant it",
+        "## If you grant the exception",
         "",
-        "Please answer with a reference, the name of who approved it, and its last day. We keep it as this file, beside the evidence;",
-        "it counts from the day of your letter to that last day, and comes up again when the clause changes:",
+        "Please reply with a reference, the approver's name and the expiry date. We will record the exception in the file below.",
+        "It is valid from the date of your letter to the expiry date, and must be reviewed if the rule changes.",
         "",
         "```yaml",
         *skeleton(one, deployment, level),
@@ -96,11 +98,11 @@ def _clause(one: InTheWay) -> Iterator[str]:
     yield f"> {prose(quote)}" if quote else prose(printable(clause.says))
     yield ""
     yield f"- document: {prose(document.title)}"
-    yield f"- place: {prose(place)}"
+    yield f"- section: {prose(place)}"
     if document.address:
-        yield f"- address: {code(document.address)}"
+        yield f"- URL: {code(document.address)}"
     if quote:
-        yield f"- in our words: {prose(printable(clause.says))}"
+        yield f"- our summary: {prose(printable(clause.says))}"
 
 
 def _facts(one: InTheWay) -> Iterator[str]:
@@ -109,9 +111,9 @@ def _facts(one: InTheWay) -> Iterator[str]:
         of = f" of {', '.join(map(code, items))}" if items else ""
         yield f"- {code(f'{fact.name} = {fact.value}')}{of}"
         sources = list(dict.fromkeys(source for place in fact.places for source in place.sources))
-        more = f" and {len(sources) - _SOURCES_MAX} more places" if len(sources) > _SOURCES_MAX else ""
+        more = f" and {len(sources) - _SOURCES_MAX} more sources" if len(sources) > _SOURCES_MAX else ""
         if sources:
-            yield f"  - read in {', '.join(map(code, sources[:_SOURCES_MAX]))}{more}"
+            yield f"  - source: {', '.join(map(code, sources[:_SOURCES_MAX]))}{more}"
 
 
 def _asked_for(pack: Pack, level: Level) -> str:
@@ -123,9 +125,9 @@ def _readings(one: InTheWay) -> Iterator[str]:
     # A reading after which something would still have to be looked at is not known to be enough.
     sure = [reading for reading in one.readings if not reading.missing]
     if all(reading.waives for reading in sure):
-        yield "That the clause is not held against this deployment. No smaller change of its text would do."
+        yield "We request that the rule be waived for this deployment. No smaller change to it would be sufficient."
         return
-    yield "Any one of these would do, the smallest change of your text first. The clause would not be in the way"
+    yield "Any one of these changes would be sufficient (smallest first). The rule would no longer limit support:"
     yield ""
     for number, reading in enumerate(sure, 1):
         yield f"{number}. {prose(reading_words(reading, one.finding.pack))}"
@@ -142,12 +144,12 @@ def skeleton(one: InTheWay, deployment: Deployment, level: Level) -> Iterator[st
     yield "waivers:"
     yield f"  - clause: {_quoted(clause.id)}"
     yield f"    issuer: {_quoted(pack.issuer)}"
-    yield "    reference:       # of the issuer's letter"
+    yield "    reference:       # of the vendor's letter"
     yield "    approver:        # who approved it"
-    yield "    reason:          # why it was asked for"
-    yield "    granted:         # the day of the letter, year-month-day"
-    yield "    until:           # the last day with its time zone, for example 2027-12-31+01:00"
-    yield f"    clause_digest: {_quoted(clause.digest)}  # how the clause reads now"
+    yield "    reason:          # why it was requested"
+    yield "    granted:         # the date of the letter, YYYY-MM-DD"
+    yield "    until:           # the last valid date with its UTC offset, for example 2027-12-31+01:00"
+    yield f"    clause_digest: {_quoted(clause.digest)}  # identifies the current text of the rule"
     yield f"    deployments: [{_quoted(deployment.name)}]"
     tier = _enough(pack, level)
     if tier != pack.tiers[0]:

@@ -11,6 +11,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from supportable.answer.sentences import days_in_words
+from supportable.evidence.names import issuer_name
 from supportable.evidence.words import shown, slot_name
 from supportable.pages.words import counted, filled, printable
 from supportable.policy.clauses import Level
@@ -28,21 +30,19 @@ _ITEMS_MAX = _SOURCES_MAX = 3
 
 def render(judgement: Judgement, level: Level, standpoints: Sequence[Standpoint], width: int = 80) -> str:
     """Return the report as text."""
-    head = (
-        f"{printable(judgement.deployment.name)}: why not {level.word}, for {judgement.as_of} by what was published until {judgement.known}"
-    )
+    head = f"{printable(judgement.deployment.name)}: why not {level.word} support, {days_in_words(judgement.as_of, judgement.known)}"
     lines = [*filled(head, width, 0, 2), ""]
     if not any(one.applies for one in judgement.verdicts):
-        lines += filled("the documents say nothing about this deployment: no clause is in the way", width, 0, 2)
+        lines += filled("no document covers this deployment, so no rule blocks it", width, 0, 2)
     elif not standpoints:
-        lines += filled(f"every issuer that speaks is at {level.word} already: no clause is in the way", width, 0, 2)
+        lines += filled(f"every applicable vendor already gives {level.word} support: no rule blocks it", width, 0, 2)
     for point in standpoints:
         lines += [*_standpoint(point, width), ""]
-    at_it = [one.issuer for one in _at_the_level(judgement, standpoints)]
+    at_it = [issuer_name(one.issuer) for one in _at_the_level(judgement, standpoints)]
     if at_it and standpoints:
-        lines += [*filled(f"{', '.join(at_it)}: at {level.word} already", width, 0, 2), ""]
+        lines += [*filled(f"{', '.join(at_it)}: already {level.word} support", width, 0, 2), ""]
     if any(one.in_the_way for one in standpoints):
-        lines += filled("`supportable waiver request CLAUSE PATH` writes the letter that asks for an exception", width, 0, 2)
+        lines += filled("to request an exception: `supportable waiver request CLAUSE PATH`", width, 0, 2)
     for one in judgement.unread:
         lines += filled(f"not read: {printable(one.file)}: {printable(one.reason)}", width, 0, 2)
     return "\n".join(lines).rstrip("\n") + "\n"
@@ -55,28 +55,28 @@ def _at_the_level(judgement: Judgement, standpoints: Sequence[Standpoint]) -> li
 
 def _standpoint(point: Standpoint, width: int) -> Iterator[str]:
     number = len(point.in_the_way)
-    all_of = "" if number < 2 else ", and all of them must read differently"
-    why = f"{counted(number, 'clause')} in the way{all_of}" if number else "nothing is in the way yet"
-    yield from filled(f"{point.verdict.issuer}: {answer(point.verdict)} - {why}", width, 0, 2)
+    all_of = "" if number < 2 else ", all of which would have to change"
+    why = f"{counted(number, 'blocking rule')}{all_of}" if number else "no blocking rule found so far"
+    yield from filled(f"{issuer_name(point.verdict.issuer)}: {answer(point.verdict)} - {why}", width, 0, 2)
     for one in point.in_the_way:
         yield from _in_the_way(one, width)
     if len(point.together) > 1 or number > len(point.together):
-        names = "; ".join(f"{one.clause.id} ({_number(point, one)})" for one in point.together)
-        yield from filled(f"a cheapest choice: {names}", width, 2, 4)
+        names = "; ".join(f"{one.clause.id} (option {_number(point, one)})" for one in point.together)
+        yield from filled(f"smallest set of changes: {names}", width, 2, 4)
     if point.look_first:
         yield from _look_first(point, width)
     elif not point.verdict.surely_applies:
-        yield from filled("look first: it is unknown whether its documents apply", width, 2, 4)
+        yield from filled("more information needed: it is not known whether its documents apply", width, 2, 4)
 
 
-def _number(point: Standpoint, reading: Reading) -> str:
+def _number(point: Standpoint, reading: Reading) -> int:
     readings = next(one.readings for one in point.in_the_way if one.finding.clause.id == reading.clause.id)
-    return f"reading {readings.index(reading) + 1}"
+    return readings.index(reading) + 1
 
 
 def _in_the_way(one: InTheWay, width: int) -> Iterator[str]:
     finding = one.finding
-    yield from filled(f"{finding.clause.id} leaves {one.tier.level.word} ({printable(one.tier.label)})", width, 2, 4)
+    yield from filled(f"{finding.clause.id} limits the level to {one.tier.level.word} ({printable(one.tier.label)})", width, 2, 4)
     quote, place = cited(finding.clause, finding.pack)
     yield from filled(f'"{quote}"' if quote else printable(finding.clause.says), width, 4, 5)
     yield from filled(place, width, 4, 4)
@@ -85,14 +85,14 @@ def _in_the_way(one: InTheWay, width: int) -> Iterator[str]:
         sources = list(dict.fromkeys(source for where in fact.places for source in where.sources))
         yield from (f"      {source}" for source in sources[:_SOURCES_MAX])
         if len(sources) > _SOURCES_MAX:
-            yield f"      and {len(sources) - _SOURCES_MAX} more places"
-    yield from filled("it would not be in the way", width, 4, 4)
+            yield f"      and {len(sources) - _SOURCES_MAX} more sources"
+    yield from filled("the rule would no longer block this level", width, 4, 4)
     for number, reading in enumerate(one.readings, 1):
         yield from filled(f"{number}. {reading_words(reading, finding.pack)}", width, 4, 7)
         if reading.missing:
-            yield from filled(f"then look at {_missing(reading.missing)} before it is sure", width, 7, 9)
+            yield from filled(f"to confirm this, check {_missing(reading.missing)}", width, 7, 9)
         if reading.also:
-            yield from filled(f"then {', '.join(reading.also)} would not be in the way either", width, 7, 9)
+            yield from filled(f"this would also resolve {', '.join(reading.also)}", width, 7, 9)
 
 
 def _of(items: Sequence[str]) -> str:
@@ -108,19 +108,17 @@ def _missing(reads: Sequence[Read]) -> str:
 
 def _look_first(point: Standpoint, width: int) -> Iterator[str]:
     number = len(point.look_first)
-    verb = "is" if number == 1 else "are"
-    yield from filled(
-        f"look first: {counted(number, 'requirement')} {verb} unknown, and might leave less than {point.level.word}", width, 2, 4
-    )
+    unchecked = f"{counted(number, 'requirement')} could not be checked and may limit the level to less than {point.level.word}"
+    yield from filled(f"more information needed: {unchecked}", width, 2, 4)
     waiting = Counter(field for one in point.look_first for field in {read.field for read in one.missing})
     told = gaps(list(dict.fromkeys(read for one in point.look_first for read in one.missing)))
     by_name = {slot_name(field, None): times for field, times in waiting.items()}
     told_first = sorted(told, key=lambda gap: -by_name[gap.name])
     for gap in told_first[:_LOOK_MAX]:
         yield from filled(f"{gap.name}{_of(gap.items)} ({counted(by_name[gap.name], 'requirement')})", width, 4, 6)
-        yield from filled(f"get it: {gap.collect}", width, 6, 6)
+        yield from filled(f"to collect it: {gap.collect}", width, 6, 6)
     if len(told_first) > _LOOK_MAX:
-        yield from filled(f"then {', '.join(gap.name for gap in told_first[_LOOK_MAX:])}", width, 4, 6)
+        yield from filled(f"also: {', '.join(gap.name for gap in told_first[_LOOK_MAX:])}", width, 4, 6)
 
 
 def render_json(judgement: Judgement, level: Level, standpoints: Sequence[Standpoint]) -> str:
@@ -156,7 +154,7 @@ def _standpoint_json(point: Standpoint) -> dict[str, Any]:
             }
             for one in point.in_the_way
         ],
-        "together": [{"clause": one.clause.id, "reading": int(_number(point, one).split()[1])} for one in point.together],
+        "together": [{"clause": one.clause.id, "reading": _number(point, one)} for one in point.together],
         "look_first": [{**_clause(one), "missing": _reads(one.missing), "error": one.error or None} for one in point.look_first],
     }
 

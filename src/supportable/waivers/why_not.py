@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from supportable import checking
 from supportable.errors import UsageError, nearest
+from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading, read_evidence
 from supportable.policy.clauses import Clause, Level, Pack
 from supportable.policy.compile import Compiled
@@ -79,7 +80,7 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
     for point in other_readings(ground.deployment, ground.compiled, level, ground.standings, clause):
         for found in point.in_the_way:
             return Letter(letter.render(found, ground.deployment, level, question.as_of, question.known), point.others)
-    raise UsageError(f"{verdict.issuer} is at {level.word} for `{name}` already", None, "there is nothing to ask for")
+    raise UsageError(f"{issuer_name(verdict.issuer)} already gives {level.word} support for `{name}`", None, "no exception is needed")
 
 
 def _finding(clause: str, verdicts: Sequence[Verdict], compiled: Sequence[Compiled]) -> tuple[Verdict, Finding]:
@@ -90,31 +91,37 @@ def _finding(clause: str, verdicts: Sequence[Verdict], compiled: Sequence[Compil
     known = [one.id for each in compiled for one in each.pack.clauses]
     set_aside = dict(one for each in compiled for one in each.pack.set_aside)
     if clause in set_aside:
-        raise UsageError(f"`{clause}` is not judged: {set_aside[clause]}", None, "`--as-of` and `--known` name other days")
+        raise UsageError(f"`{clause}` is not in effect: {set_aside[clause]}", None, "use `--as-of` and `--known` to choose other dates")
     near = nearest(clause, known)
-    raise UsageError(f"unknown clause `{clause}`", None, f"did you mean `{near}`?" if near else "all clauses: `supportable policy show`")
+    raise UsageError(
+        f"unknown rule `{clause}`", None, f"did you mean `{near}`?" if near else "to list all rules: `supportable policy show`"
+    )
 
 
 def _check_in_the_way(finding: Finding, level: Level, name: str, standings: Sequence[WaiverStatus]) -> None:
     """Refuse a clause that no exception would help with, in one sentence that says why."""
     clause = finding.clause
-    see = "`supportable explain --why-not LEVEL PATH` lists the clauses in the way"
+    see = "`supportable explain --why-not LEVEL PATH` lists the blocking rules"
     if clause.kind != "requirement":
-        raise UsageError(f"`{clause.id}` is a {clause.kind}, and lowers no level", None, see)
+        raise UsageError(f"`{clause.id}` is a {clause.kind} and does not affect the support level", None, see)
     if finding.outcome == "not-applicable":
         raise UsageError(f"`{clause.id}` does not apply to `{name}`", None, see)
     if finding.outcome == "true":
-        raise UsageError(f"`{clause.id}` holds for `{name}`: there is nothing to except", None, see)
+        raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", None, see)
     if finding.outcome == "unknown":
-        fields = ", ".join(dict.fromkeys(f"`{one.field}`" for one in finding.missing)) or "what it asks"
-        raise UsageError(f"`{clause.id}` was not checked for `{name}`: it needs {fields}", None, "find that out first; it may be met")
+        fields = ", ".join(dict.fromkeys(f"`{one.field}`" for one in finding.missing)) or "more information"
+        raise UsageError(
+            f"`{clause.id}` was not checked for `{name}`: it needs {fields}", None, "provide this information first; the rule may be met"
+        )
     if not _leaves_less(clause, finding.pack, level):
         raise UsageError(
-            f"`{clause.id}` leaves {finding.pack.tier(clause.caps or '').level.word} and is not in the way of {level.word}", None, see
+            f"`{clause.id}` limits the level to {finding.pack.tier(clause.caps or '').level.word}, so it does not block {level.word}",
+            None,
+            see,
         )
     for one in standings:
         if one.counts and one.waiver.clause == clause.id and _waived_level(one, finding.pack) >= level:
-            raise UsageError(f"`{clause.id}` is waived for `{name}` until {one.waiver.until}: {one.waiver.reference}", None, see)
+            raise UsageError(f"`{clause.id}` is already waived for `{name}` until {one.waiver.until}: {one.waiver.reference}", None, see)
 
 
 def _leaves_less(clause: Clause, pack: Pack, level: Level) -> bool:

@@ -18,12 +18,12 @@ _VALUES_MAX = 6
 def reading_words(reading: Reading, pack: Pack) -> str:
     """Return a reading as what follows "it would not be in the way"; `pack` is the one the clause stands in."""
     if reading.waives:
-        return "if the whole clause were waived for this deployment"
+        return "if the whole rule were waived for this deployment"
     if reading.part == "caps":
         now = next(one for one in pack.clauses if one.id == reading.clause.id)
         tiers = [pack.tier(one or "") for one in (reading.clause.caps, now.caps)]
         after, before = (f"`{one.label}` ({one.level.word})" for one in tiers)
-        return f"if it left {after} where it does not hold, instead of {before}"
+        return f"if not meeting it resulted in {after} instead of {before}"
     said = [edit_words(one, reading.part, pack) for one in reading.edits]
     return "if " + ", and ".join(said)
 
@@ -37,32 +37,32 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     if edit.kind in ("value", "exception"):
         field, value = changed_value(edit) or ("", ABSENT)
         if part == "requires":
-            return f"it also allowed {field} to be {value_words(value)} (it asks that {in_words(before)})"
+            return f"it also allowed {field} to be {value_words(value)} (it requires that {in_words(before)})"
         return f"it did not apply where {field} is {value_words(value)} (it applies where {in_words(before)})"
     if edit.kind == "test":
-        return f"it did not ask that {in_words(before)}" if part == "requires" else f"it did not apply where {in_words(before)}"
-    asked = "it asked that" if part == "requires" else "it applied only where"
+        return f"it did not require that {in_words(before)}" if part == "requires" else f"it did not apply where {in_words(before)}"
+    asked = "it required that" if part == "requires" else "it applied only where"
     return f"{asked} {in_words(after)} (instead of {_bound(before)})"
 
 
 def _of_table(edit: Edit, pack: Pack) -> str:
-    row = f"the row {edit.row} of the table {edit.table}"
+    row = f"row {edit.row} of table {edit.table}"
     if edit.kind == "ending":
         matrix = next(one for one in pack.matrices if one.id == edit.table)
         until = next((one.dates.until for one in (*matrix.rows, *matrix.ended) if one.id == edit.row), None)
-        return f"{row} still counted{f' (it ended on {until})' if until else ''}"
+        return f"{row} were still in effect{f' (it ended on {until})' if until else ''}"
     if edit.kind == "row" and edit.after is not None:
-        near = f"; the nearest row is {edit.row}" if edit.row else ""
-        return f"the table {edit.table} also listed this: {in_words(edit.after)}{near}"
+        near = f"; the closest row is {edit.row}" if edit.row else ""
+        return f"table {edit.table} also listed this: {in_words(edit.after)}{near}"
     if edit.kind == "row":
         assert edit.before is not None
-        return f"{row} were not there ({in_words(edit.before)})"
+        return f"{row} were removed ({in_words(edit.before)})"
     assert edit.before is not None and edit.after is not None
     if isinstance(edit.after, Is) and isinstance(edit.before, Is):
         field, value = changed_value(edit) or ("", ABSENT)
-        verb = "also took" if len(edit.after.values) > len(edit.before.values) else "did not take"
-        return f"{row} {verb} {field} {value_words(value)} (it takes {_values(edit.before.values)})"
-    return f"{row} took {in_words(edit.after)} (instead of {_bound(edit.before)})"
+        verb = "also accepted" if len(edit.after.values) > len(edit.before.values) else "did not accept"
+        return f"{row} {verb} {field} {value_words(value)} (it accepts {_values(edit.before.values)})"
+    return f"{row} accepted {in_words(edit.after)} (instead of {_bound(edit.before)})"
 
 
 def in_words(condition: Condition) -> str:
