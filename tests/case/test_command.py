@@ -65,7 +65,7 @@ def test_a_case_of_before_goes_on_and_can_forget(case, place):
 def test_a_second_case_about_the_same_issue_is_noticed(case):
     """Two open cases about one issue of one deployment are mostly a slip; the second is opened, and names the first."""
     assert case(*OPEN).stderr == ""
-    assert "`contoso-mail-1` is open, about the same issue" in case(*OPEN).stderr
+    assert "`contoso-mail-1` is already open for the same issue" in case(*OPEN).stderr
 
 
 def test_a_packet_can_follow_new_evidence_after_a_removal(case, tmp_path):
@@ -78,7 +78,7 @@ def test_a_packet_can_follow_new_evidence_after_a_removal(case, tmp_path):
     after.write_text("cluster: none\n")
     assert case("case", "evidence", "contoso-mail-1", after).returncode == 0
 
-    assert "must help to troubleshoot" in case("case", "next", "contoso-mail-1").stdout
+    assert "must help troubleshoot" in case("case", "next", "contoso-mail-1").stdout
     done = case("case", "packet", "contoso-mail-1", "--to", "customer", "-o", tmp_path / "packet.zip")
     assert done.returncode == 0, done.stderr
 
@@ -281,12 +281,12 @@ def test_a_case_begins_with_the_answer_of_check_and_is_run_by_its_own_vendor(cas
     assert "Broadcom" in headline and f"now: {headline}" in case("case", "evidence", "shop-1", file, COLUMNS="400").stdout
     for words in (("next",), ("show",), ("conduct",), ("show", "--format", "html"), ("conduct", "--format", "html")):
         text = " ".join(case("case", words[0], "shop-1", *words[1:]).stdout.split())
-        assert 0 < text.index(headline.partition(": ")[2]) < text.index("By the policy of Microsoft alone"), words
+        assert 0 < text.index(headline.partition(": ")[2]) < text.index("s policy alone, which governs"), words
     assert "may refuse" not in case("case", "next", "shop-1").stdout
     assert "shop, not supported; Microsoft: " in case("case", "list").stdout
     assert case("case", "packet", "shop-1", "--to", "cluster-vendor", "-o", tmp_path / "p.zip").returncode == 0
     page = zipfile.ZipFile(tmp_path / "p.zip").read("packet.html").decode()
-    assert "Not supported, counting all its vendors" in page and headline.partition(": ")[2] not in page
+    assert "Not supported, considering all vendors involved" in page and headline.partition(": ")[2] not in page
 
 
 def test_a_waiver_counts_in_a_case_also_after_new_evidence(case):

@@ -168,9 +168,9 @@ def test_every_kind_of_component_can_be_rehearsed(typed, tmp_path):
 @pytest.mark.parametrize(
     ("line", "message"),
     [
-        ("open d.yaml --issue y --component Acme", "`Acme` is no known product or kind of component"),
-        ("open d.yaml --issue y --component Acme --kind toaster", "`toaster` is no kind of component"),
-        ("open d.yaml --issue y --component WSFC", "is no third party's component in a case with Microsoft"),
+        ("open d.yaml --issue y --component Acme", "`Acme` is not a known product or kind of component"),
+        ("open d.yaml --issue y --component Acme --kind toaster", "`toaster` is not a kind of component"),
+        ("open d.yaml --issue y --component WSFC", "is not a third-party component in a case with Microsoft"),
         ("open missing file.yaml --issue y", "missing"),
         ("open something else --issue y", "names no file and no system"),
         ("next c --component sophos", "has no component `sophos`"),

@@ -115,7 +115,7 @@ def test_another_issuer_fills_gaps_and_gives_no_right_to_refuse(case):
 def test_an_open_answer_asks_its_question(begin, case, typed):
     """What decides whether help is owed is the next step, and one line answers it; lists follow the answer, and its correction."""
     assert begin("sql-2016")["next_step"]["command"].startswith("supportable case evidence c workload.extended_support=")
-    assert "left: " in typed("case next c").stdout
+    assert "to fix: " in typed("case next c").stdout
 
     for entry, status in (("evidence c workload.extended_support=no", "not-supported"), ("correct c 2 --why slip", "open")):
         found, row = case(entry)["case"], case("list")["cases"][0]["summary"]
@@ -133,7 +133,7 @@ def test_new_evidence_takes_the_place_of_what_it_replaces(begin, case, typed):
     packet = zipfile.Path("p.zip", "packet.json").read_text()
 
     assert found["case"]["answer"]["status"] == "supported"
-    assert "no longer among the nodes: ALFA" in found["remarks"][-1]
+    assert "nodes no longer listed: ALFA" in found["remarks"][-1]
     assert 15 not in [one["value"] for one in json.loads(packet)["deployment"]["facts"]]
     assert "ALFA" not in packet
     assert "correct event 4 first" in typed("case correct c 3 --why slip").stderr
@@ -170,7 +170,7 @@ def test_an_option_that_was_always_passed_over_is_named(begin, typed):
     begin("rhel")
     for line in ("record c note x --outcome resolved", "record c effort x --basis y", "forget c --why x --file rhel.yaml"):
         done = typed(f"case {line}")
-        assert done.returncode == 0 and "is not kept" in done.stderr, line
+        assert done.returncode == 0 and "was ignored" in done.stderr, line
 
 
 def test_what_an_entry_does_not_use_is_refused_or_kept(begin, case, typed):
@@ -185,7 +185,7 @@ def test_what_an_entry_does_not_use_is_refused_or_kept(begin, case, typed):
         "ticket c --for zammad --desk 1",
     ):
         assert typed(f"case {line}").returncode == 2, line
-    assert "is over already" in typed("case record c deadline customer 'send logs' 2020-01-01").stderr
+    assert "is in the past" in typed("case record c deadline customer 'send logs' 2020-01-01").stderr
     for line in ("note x", "owner Bob", "attribution unrelated --basis x", "deadline customer logs tomorrow"):
         assert "on the phone" in case(f"record c {line} --text 'on the phone'")["event"]["body"]["text"]
 

@@ -66,12 +66,12 @@ def test_a_rate_survives_to_the_last_bit(rate):
     [
         (math.nan, "not a finite number"),
         ({"a": [math.inf]}, "`a` is not a finite number"),
-        ({1: "x"}, "a key that is not a text"),
-        ({"a": {None: 1}}, "a key that is not a text"),
+        ({1: "x"}, "a key that is not a string"),
+        ({"a": {None: 1}}, "a key that is not a string"),
         ({"a": b"bytes"}, "`a` is a bytes"),
         ({"a": {1, 2}}, "`a` is a set"),
         ({"a": "\ud800"}, "half of a surrogate pair"),
-        ({"\udc80": 1}, "a key that is not a text"),
+        ({"\udc80": 1}, "a key that is not a string"),
         ({"a": 1 << 2000}, "more than 1024 bits"),
     ],
 )
@@ -110,7 +110,7 @@ def test_a_bottomless_value_is_refused():
     value: list = []
     value.append(value)
 
-    with pytest.raises(EventError, match="nested more than 64 deep"):
+    with pytest.raises(EventError, match="nested more than 64 levels deep"):
         canonical(value)
 
 
@@ -167,7 +167,9 @@ def test_texts_can_go_and_the_seals_hold():
     assert "Ann" not in canonical(line["body"]).decode()
     assert bare.body == {"text": "[removed]", "files": [], "rate": 0}
     assert check_log((log[0], bare, log[2]), log[-1].digest, 3) == []
-    assert check_log((log[0], other, log[2]))[0].message == "event 2 of case `case-1` was changed: its text is not what was sealed"
+    assert (
+        check_log((log[0], other, log[2]))[0].message == "event 2 of case `case-1` was changed: its text does not match the recorded hash"
+    )
 
 
 def test_an_event_of_before_can_be_emptied():
@@ -243,7 +245,7 @@ def test_an_event_of_another_case_is_found():
     second = append([first._replace(case="case-2")], "case-2", AT, "acted", {})
 
     assert [str(problem) for problem in check_log((first, second))] == [
-        "event 2 of case `case-2` belongs to case `case-2`, the log to case `case-1`"
+        "event 2 of case `case-2` belongs to case `case-2`, but the log belongs to case `case-1`"
     ]
 
 
@@ -263,14 +265,14 @@ GOOD = to_line(log_of(("opened", {"a": 1}))[0])
     ("line", "said"),
     [
         ("", "not JSON: expecting value"),
-        ("[]", "an event is a mapping"),
+        ("[]", "an event must be a mapping"),
         (GOOD[:-5], "not JSON: "),
         (GOOD.replace('"kind"', '"sort"'), "an event needs `kind`"),
-        (GOOD.replace('"number":1', '"number":1.0'), "`number` of an event is not a whole number"),
-        (GOOD.replace('"number":1', '"number":true'), "`number` of an event is not a whole number"),
+        (GOOD.replace('"number":1', '"number":1.0'), "`number` of an event is not an integer"),
+        (GOOD.replace('"number":1', '"number":true'), "`number` of an event is not an integer"),
         (GOOD.replace('{"a":1}', "[]"), "`body` of an event is not a mapping"),
-        (GOOD.replace('{"a":1}', '{"a":1,"a":2}'), "the key `a` stands twice"),
-        (GOOD.replace('{"a":1}', '{"a":NaN}'), "`NaN` is not a number of JSON"),
+        (GOOD.replace('{"a":1}', '{"a":1,"a":2}'), "the key `a` appears twice"),
+        (GOOD.replace('{"a":1}', '{"a":NaN}'), "`NaN` is not a valid JSON number"),
         (GOOD.replace('{"a":1}', '{"a":1e999}'), "`a` is not a finite number"),
         (GOOD.replace('{"a":1}', '{"a":"\\ud800"}'), "half of a surrogate pair"),
         (GOOD.replace('{"a":1}', '{"a":' + "[" * 100_000), "not JSON: "),
@@ -299,13 +301,13 @@ def test_no_text_makes_the_reader_stumble(text):
 @pytest.mark.parametrize(
     ("case", "at", "kind", "body", "said"),
     [
-        ("", AT, "opened", {}, "its case is not 1 to 200 characters"),
-        ("a\nb", AT, "opened", {}, "its case is not 1 to 200 characters"),
-        ("a\0b", AT, "opened", {}, "its case is not 1 to 200 characters"),
-        ("c", AT, " ", {}, "its kind is not 1 to 200 characters"),
-        ("c", "2026-11-25", "opened", {}, "`2026-11-25` is not a time in UTC"),
-        ("c", "2026-02-30T00:00:00Z", "opened", {}, "is not a time in UTC"),
-        ("c", "2026-11-25T15:46:00+01:00", "opened", {}, "is not a time in UTC"),
+        ("", AT, "opened", {}, "its case must be 1 to 200 characters"),
+        ("a\nb", AT, "opened", {}, "its case must be 1 to 200 characters"),
+        ("a\0b", AT, "opened", {}, "its case must be 1 to 200 characters"),
+        ("c", AT, " ", {}, "its kind must be 1 to 200 characters"),
+        ("c", "2026-11-25", "opened", {}, "`2026-11-25` is not a UTC time"),
+        ("c", "2026-02-30T00:00:00Z", "opened", {}, "is not a UTC time"),
+        ("c", "2026-11-25T15:46:00+01:00", "opened", {}, "is not a UTC time"),
         ("c", AT, "opened", {"rate": math.nan}, "`rate` is not a finite number"),
     ],
 )
@@ -327,7 +329,7 @@ def test_a_sealed_event_does_not_follow_its_caller():
 
 def test_a_log_continues_only_its_own_case():
     """An event for another case is refused."""
-    with pytest.raises(EventError, match="it belongs to case `c`, the log to case `case-1`"):
+    with pytest.raises(EventError, match="it belongs to case `c`, but the log belongs to case `case-1`"):
         append(log_of(("opened", {})), "c", AT, "acted", {})
 
 

@@ -216,8 +216,8 @@ def test_every_duty_stands_with_its_modality_in_words(kept, reports):
     assert sorted(shown) == sorted(f"modal {clause.modality}" for clause in clauses if clause.act in ACTS)
     assert all(clause.says[1:] in parsed.text for clause in clauses if clause.act not in ACTS)
     for one in case.next_acts():
-        assert party_name(one.party, "microsoft").capitalize() in parsed.text.replace("Microsoft", "microsoft")
-    assert "No document among the policies gives Veritas a duty" in parsed.text
+        assert party_name(one.party, "microsoft")[1:] in parsed.text
+    assert "No known policy gives Veritas any duties" in parsed.text
 
 
 def test_only_the_asked_party_is_shown(kept):
@@ -225,7 +225,7 @@ def test_only_the_asked_party_is_shown(kept):
     case, _ = kept
     text = Page(reporter("html", 80, zone).next_acts(case, case.next_acts(), "customer")).text
 
-    assert "engage Veritas" in text and "Support provider (microsoft)" not in text and "gives Veritas" not in text
+    assert "engage Veritas" in text and "Support provider (Microsoft)" not in text and "gives Veritas" not in text
 
 
 def test_conduct_is_grouped_by_party_and_kind(reports):
@@ -233,9 +233,9 @@ def test_conduct_is_grouped_by_party_and_kind(reports):
     made = reports["conduct"][0]
     headings = re.findall(r"<h([23])>([^<]*)", made)
 
-    assert [text for level, text in headings if level == "2"] == ["microsoft", "Support provider (microsoft)", "Customer"]
+    assert [text for level, text in headings if level == "2"] == ["Microsoft", "Support provider (Microsoft)", "Customer"]
     assert len([text for level, text in headings if level == "3" and text.startswith("Against the policy")]) == 1
-    assert "was to be done by 2026-11-20" in made.replace("Was", "was")
+    assert "was due by 2026-11-20" in made.replace("Was", "was")
 
 
 def test_a_closed_case_asks_nothing(kept):
@@ -244,7 +244,7 @@ def test_a_closed_case_asks_nothing(kept):
     closed = casework.add(store, case, Close("withdrawn", "customer", AT, HOSTILE), AT)
 
     text = Page(reporter("html", 80, zone).next_acts(closed, closed.next_acts())).text
-    assert "nothing is due or allowed in it any more" in text and "closed as withdrawn" in text
+    assert "no further actions are required or allowed" in text and "closed as withdrawn" in text
 
 
 def test_the_same_case_gives_the_same_bytes(kept, reports):

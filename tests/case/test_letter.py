@@ -59,7 +59,7 @@ def test_the_letter_follows_the_case(enter):
         (act("refuse-help"), "objection", "against the policy", "you will resume troubleshooting"),
         (act("help-troubleshoot"), "removal", None, "Removal is not a condition"),
         (act("decline-removal", "customer"), "referral", None, "We are referring you to Veritas. Please open a case"),
-        (act("refer-to-vendor"), "referral", None, "On 3 March 2009 one measure was tried"),
+        (act("refer-to-vendor"), "referral", None, "On 3 March 2009 one troubleshooting step was tried"),
         (act("engage-vendor", "customer"), "referral", None, "Please continue with them"),
         (Close("resolved", "customer", WHEN), None, None, "closed as resolved"),
     )

@@ -211,14 +211,14 @@ def test_what_cannot_be_is_refused_in_one_sentence(kept, tmp_path):
     there.write_bytes(b"mine")
     ask = ("packet", "fabrikam-mail-1", "--to", "cluster-vendor", "-o")
     refused(kept("packet", "fabrikam-mail-1", "--to", "cluster-vender", "-o", tmp_path / "a.zip"), "did you mean `cluster-vendor`?")
-    refused(kept("packet", "fabrikam-mail-1", "--to", "support-provider", "-o", tmp_path / "a.zip"), "`support-provider` is not a party")
+    refused(kept("packet", "fabrikam-mail-1", "--to", "support-provider", "-o", tmp_path / "a.zip"), "`support-provider` is not a packet")
     refused(kept("packet", "no-such-case", "--to", "customer", "-o", tmp_path / "a.zip"), "no-such-case")
-    refused(kept(*ask, there), "there already")
+    refused(kept(*ask, there), "already exists")
     refused(kept(*ask, tmp_path / "no" / "a.zip"), "is not a folder")
     refused(kept(*ask, tmp_path), "is a folder")
     refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "a.zip"), "named twice")
-    refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "b.json", "--keep-names"), "no name is replaced")
-    refused(kept(*ask, tmp_path / "a.zip", "--mapping", there), "there already")
+    refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "b.json", "--keep-names"), "cannot be used with")
+    refused(kept(*ask, tmp_path / "a.zip", "--mapping", there), "already exists")
 
     assert sorted(path.name for path in tmp_path.iterdir()) == ["there.zip"] and there.read_bytes() == b"mine"
     assert kept(*ask, there, "--force").returncode == 0 and zipfile.is_zipfile(there)

@@ -39,6 +39,6 @@ def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
     for text, most in lines:
         assert text.isprintable() and most - 3 <= len(text.encode("utf-16-le")) // 2 <= most
     assert len(description.encode("utf-16-le")) // 2 <= 32_767
-    assert "note 11 " in description and "earlier entries are left out" in description
+    assert "note 11 " in description and "earlier entries are omitted" in description
     by_login, said = ticket("zammad --customer ann")
     assert by_login["customer"] == "ann" and "--group" in said and "--customer" not in said

@@ -181,7 +181,7 @@ def test_a_typo_and_a_silent_deployment(tmp_path, capsys):
     assert "d.yaml:1:12: unknown field `workload.relase`" in capsys.readouterr().err
     file.write_text("workload: {product: other}\ncluster: none\nnodes: none\n")
     assert main(["timeline", str(file), "--document", "KB810986"]) == 3
-    assert "say nothing about this deployment on any day" in capsys.readouterr().out
+    assert "covers this deployment on any date" in capsys.readouterr().out
 
 
 def test_explain_says_whether_a_clause_is_in_force_and_which_rows_count(capsys):

@@ -198,14 +198,14 @@ def test_each_configuration_is_decided_at_its_own_level():
     ("names", "shows", "impossible", "sentence"),
     [
         ((), lambda _: True, (), "the two environments do not differ in any component that is known"),
-        (NAMES, lambda _: False, (), "the issue is not reproduced in the subject environment, so there is nothing to attribute"),
+        (NAMES, lambda _: False, (), "the issue is not reproduced in the subject environment, so no cause can be identified"),
         (
             NAMES,
             lambda one: True,
             (),
             "the issue is reproduced in the reference environment too, so no difference between the two causes it",
         ),
-        (NAMES, bool, (frozenset(),), "the reference environment itself is said to be impossible: it is listed as impossible"),
+        (NAMES, bool, (frozenset(),), "the reference environment itself is marked as impossible to build: it is listed as impossible"),
     ],
 )
 def test_where_there_is_nothing_to_attribute_it_is_said(names, shows, impossible, sentence):
@@ -230,7 +230,7 @@ def test_what_cannot_be_meant_is_refused():
         UsageError, match="a trial names component `clustr`, which is not among the differences\nhint: did you mean `cluster`"
     ):
         attribute(stack(NAMES), [(frozenset({"clustr"}), "appeared")], GOAL)
-    with pytest.raises(UsageError, match="component `os` is named twice"):
+    with pytest.raises(UsageError, match="component `os` is listed twice"):
         attribute(stack(("os", "os")), [], GOAL)
 
 

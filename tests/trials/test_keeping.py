@@ -69,7 +69,7 @@ def test_a_long_output_keeps_its_beginning_and_its_end_and_no_half_secret(lab, s
 
     assert text.startswith("first\n") and text.endswith("\nlast\n")
     assert len(text.encode()) <= OUTPUT_MAX + 100
-    assert ("bytes left out here]" in text) == (size > OUTPUT_MAX)
+    assert ("bytes omitted]" in text) == (size > OUTPUT_MAX)
     assert "secret-v" not in text and "abcdef" not in text
 
 
@@ -113,25 +113,25 @@ def test_a_changed_lab_file_is_refused(lab):
     before = lab.log, (lab.out / "journal.jsonl").read_bytes()
     lab.file.write_text(lab.file.read_text() + "# changed\n")
 
-    with pytest.raises(TrialsError, match="is not the lab file that these trials began with") as caught:
+    with pytest.raises(TrialsError, match="is not the lab file that these trials were started with") as caught:
         performed(lab, enough=9)
-    assert "put that lab file back" in str(caught.value.hint)
+    assert "restore that lab file" in str(caught.value.hint)
     assert (lab.log, (lab.out / "journal.jsonl").read_bytes()) == before
 
 
 @pytest.mark.parametrize(
     ("change", "part"),
     [
-        (lambda lines: [*lines[:3], b"{", *lines[3:]], "cannot be read here"),
-        (lambda lines: [*lines[:3], b"[1]", *lines[3:]], "unknown kind of line"),
-        (lambda lines: [*lines, lines[-1]], "stands in it twice"),
+        (lambda lines: [*lines[:3], b"{", *lines[3:]], "invalid journal entry"),
+        (lambda lines: [*lines[:3], b"[1]", *lines[3:]], "unknown kind of entry"),
+        (lambda lines: [*lines, lines[-1]], "is listed twice"),
         (lambda lines: lines[1:], "does not begin with a line about the lab"),
-        (lambda lines: [lines[0].replace(b'"format": 1', b'"format": 2'), *lines[1:]], "this program reads 1"),
-        (lambda lines: [*lines[:-1], lines[-1].replace(b'"appeared"', b'"perhaps"')], "`perhaps` is not an outcome"),
+        (lambda lines: [lines[0].replace(b'"format": 1', b'"format": 2'), *lines[1:]], "this version reads format 1"),
+        (lambda lines: [*lines[:-1], lines[-1].replace(b'"appeared"', b'"perhaps"')], "`perhaps` is not a valid trial outcome"),
         (lambda lines: [*lines[:-1], lines[-1].replace(b'"number"', b'"nmber"')], "`number` is missing"),
         (lambda lines: [line.replace(b'"a"', b'"z"') for line in lines], "no environment `z`"),
-        (lambda lines: [*lines[:-1], b"[" * 100_000], "cannot be read here"),
-        (lambda lines: [*lines[:-1], b"\xff\xfe"], "cannot be read here"),
+        (lambda lines: [*lines[:-1], b"[" * 100_000], "invalid journal entry"),
+        (lambda lines: [*lines[:-1], b"\xff\xfe"], "invalid journal entry"),
     ],
 )
 def test_a_journal_that_somebody_changed_is_told_and_left_as_it_is(lab, change, part):
@@ -152,12 +152,12 @@ def test_a_folder_with_other_things_in_it_is_refused(lab):
     lab.write(PLAIN)
     lab.out.mkdir()
     (lab.out / "thesis.txt").write_text("dear")
-    with pytest.raises(TrialsError, match="is not empty and holds no journal"):
+    with pytest.raises(TrialsError, match="is not empty and contains no journal"):
         performed(lab)
     with pytest.raises(TrialsError, match="cannot be read"):
         read_trials(lab.out)
     lab.out = lab.file
-    with pytest.raises(TrialsError, match="cannot be kept"):
+    with pytest.raises(TrialsError, match="cannot be written"):
         performed(lab)
 
 
@@ -171,11 +171,11 @@ def test_a_disk_without_room_gives_one_sentence_and_loses_nothing(lab):
         resource.setrlimit(resource.RLIMIT_FSIZE, (20_000, 20_000))
 
     told = lab.run(preexec_fn=little)
-    assert "trigger.stdout.txt: it cannot be kept: file too large\nhint: " in told and "Traceback" not in told
+    assert "trigger.stdout.txt: cannot be written: file too large\nhint: " in told and "Traceback" not in told
     assert (lab.folder / "torn").exists() and (lab.folder / "stopped").exists()
     assert read_trials(lab.out) == ()
     assert "all 3" in lab.run()
-    assert "it cannot be kept" in lab.run(
+    assert "cannot be written" in lab.run(
         enough=90,
         preexec_fn=lambda: (signal.signal(signal.SIGXFSZ, signal.SIG_IGN), resource.setrlimit(resource.RLIMIT_FSIZE, (2000, 2000))),
     )

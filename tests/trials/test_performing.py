@@ -30,7 +30,7 @@ from supportable.trials.trial import APPEARED, NO_OUTCOME, NOT_APPEARED, Trial
         ("true", "kill -SEGV $$", NO_OUTCOME, "`probe` ended with exit code 139 (signal 11)"),
         ("true", "sleep 60", NO_OUTCOME, "`probe` reached its time limit of 0.3 s"),
         ("exit 1", "exit 0", NO_OUTCOME, "`trigger` ended with exit code 1"),
-        ("kill -TERM 0", "exit 0", NO_OUTCOME, "`trigger` was ended by signal 15"),
+        ("kill -TERM 0", "exit 0", NO_OUTCOME, "`trigger` was terminated by signal 15"),
         ("no-such-command", "exit 0", NO_OUTCOME, "`trigger` ended with exit code 127"),
     ],
 )
@@ -138,7 +138,7 @@ def test_a_set_up_that_fails_three_times_leaves_the_environment_alone(lab):
     assert [line.split()[0] for line in lab.log] == ["down"] * 3
     assert sum(trial.environment == "b" for trial in trials) == 5
     (sentence,) = {one.sentence for one in progress} - {""}
-    assert "`a` is left alone" in sentence and "`set_up` ended with exit code 4" in sentence
+    assert "`a` is skipped" in sentence and "`set_up` ended with exit code 4" in sentence
 
 
 def test_a_start_that_fails_is_undone_each_time(lab):
@@ -262,7 +262,7 @@ def test_one_folder_has_one_run_at_a_time(lab):
         time.sleep(0.02)
     before = (lab.out / "journal.jsonl").read_bytes()
 
-    assert "another run is writing here\nhint: " in lab.run()
+    assert "another run is writing to this folder\nhint: " in lab.run()
     assert (lab.out / "journal.jsonl").read_bytes() == before
     process.terminate()
     process.communicate(timeout=30)

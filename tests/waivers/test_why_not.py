@@ -105,7 +105,7 @@ def test_the_filled_skeleton_is_read_and_counts(level, reached, headline, capsys
     assert f"{clause}: counts" in judged
     assert bool(tiers) is (level == "limited")
     assert (code, out) == (2, "")
-    assert f"`{clause}` is waived for `contoso-2019` until 2027-12-31+01:00: letter R-1" in complaint
+    assert f"`{clause}` is already waived for `contoso-2019` until 2027-12-31+01:00: letter R-1" in complaint
 
 
 def test_a_skeleton_with_blanks_is_refused(capsys, tmp_path):
@@ -130,7 +130,7 @@ def test_the_letter_has_the_facts_of_its_clause_and_no_others(capsys, tmp_path):
     assert (code, out) == (0, "")
     assert "cluster.fencing_enabled = false" in letter and "cib.xml:9" in letter
     assert "fencing_devices" not in letter and "shared_storage" not in letter
-    assert "also in the way, and not in this letter: article-2881341.every-node-has-a-fence-device" in complaint
+    assert "other blocking rules, not covered by this letter: article-2881341.every-node-has-a-fence-device" in complaint
     assert "every-node-has-a-fence-device" not in letter
 
 
@@ -162,7 +162,7 @@ def test_a_level_that_is_met_is_one_sentence(capsys):
     code, out, _ = asked(capsys, "explain", "--why-not", "full", story / "evidence", *days(story))
 
     assert code == 0
-    assert "every issuer that speaks is at full already: no clause is in the way" in out
+    assert "every applicable vendor already gives full support: no rule blocks it" in out
 
 
 def test_documents_that_say_nothing_stand_in_nobodys_way(capsys, tmp_path):
@@ -172,17 +172,17 @@ def test_documents_that_say_nothing_stand_in_nobodys_way(capsys, tmp_path):
     code, out, _ = asked(capsys, "explain", "--why-not", "full", file, "--document", "KB810986")
 
     assert code == 3
-    assert "the documents say nothing about this deployment" in out
+    assert "no document covers this deployment" in out
 
 
 @pytest.mark.parametrize(
     ("clause", "options", "message"),
     [
-        ("article-2881341.fencing-enabledd", [], "unknown clause `article-2881341.fencing-enabledd`"),
+        ("article-2881341.fencing-enabledd", [], "unknown rule `article-2881341.fencing-enabledd`"),
         ("kb810986.own-cluster-service", [], "`kb810986.own-cluster-service` does not apply to `warehouse-db`"),
-        ("article-2912891.no-shared-vmdk", [], "unknown clause"),
-        ("article-3131111.no-live-migration", ["--to", "limited"], "leaves limited and is not in the way of limited"),
-        ("kb326919.shared-storage", ["--to", "unsupported"], "`unsupported` is not a level to ask for"),
+        ("article-2912891.no-shared-vmdk", [], "unknown rule"),
+        ("article-3131111.no-live-migration", ["--to", "limited"], "limits the level to limited, so it does not block limited"),
+        ("kb326919.shared-storage", ["--to", "unsupported"], "`unsupported` is not a support level to request"),
         ("kb326919.shared-storage", ["--document", "KB32691"], "no pack holds a document `KB32691`"),
     ],
 )
@@ -196,7 +196,8 @@ def test_a_clause_that_no_exception_helps_with_is_one_sentence_with_a_hint(claus
 
 
 @pytest.mark.parametrize(
-    ("outcome", "message"), [("true", "holds for"), ("unknown", "was not checked for"), ("duty", "is a duty, and lowers no level")]
+    ("outcome", "message"),
+    [("true", "is met for"), ("unknown", "was not checked for"), ("duty", "is a duty and does not affect the support level")],
 )
 def test_what_holds_or_is_unknown_or_is_no_requirement_is_not_asked_for(outcome, message, capsys):
     """A clause that holds, one that nobody looked at enough, and a duty are each refused in one sentence."""
@@ -214,8 +215,8 @@ def test_what_holds_or_is_unknown_or_is_no_requirement_is_not_asked_for(outcome,
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (["--why-not", "ful", "nowhere"], "`ful` is not a level to ask about"),
-        (["--why-not", "full", "nowhere"], "there is no file or directory `nowhere`"),
+        (["--why-not", "ful", "nowhere"], "`ful` is not a support level"),
+        (["--why-not", "full", "nowhere"], "no such file or directory: `nowhere`"),
         (["--why-not", "full", "nowhere", "--format", "html"], "`html` is not a format"),
         (["kb810986.own-cluster-service", "evidence"], "`evidence` means nothing for one clause"),
         (["kb810986.own-cluster-service", "--format", "json"], "`--format` means nothing for one clause"),
