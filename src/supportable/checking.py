@@ -162,11 +162,11 @@ def one_line(judgement: Judgement) -> str:
 
         return line(judgement.answer, judgement.deployment.name)
     if judgement.empty:
-        return f"{printable(judgement.deployment.name)}: nothing to judge: no fact was read\n"
+        return f"{printable(judgement.deployment.name)}: nothing to check: no facts were found\n"
     from supportable.verdict.words import answer
 
     told = [f"{issuer_name(one.issuer)}: {answer(one).lower()}" for one in judgement.verdicts if one.applies]
-    return f"{printable(judgement.deployment.name)}: {'; '.join(told) or 'nothing to judge'}\n"
+    return f"{printable(judgement.deployment.name)}: {'; '.join(told) or 'nothing to check'}\n"
 
 
 def stands(judgement: Judgement, require: str, *, accept_assumptions: bool = False) -> str:

@@ -175,7 +175,7 @@ def test_no_date_comes_from_a_release_that_nobody_named():
     """vSphere 8 ends before Windows Server 2022."""
     assert answer({**WINDOWS, "hypervisor": "vSphere 8"}).until == "2027-10-11"
     assert answer({**WINDOWS, "hypervisor": "VMware"}).until == "2031-10-14"
-    assert answer({"workload": "SAP HANA", "cluster": "Pacemaker", "os": "RHEL 9", "nodes": NODES}).ends == "RHEL 9 leaves support"
+    assert answer({"workload": "SAP HANA", "cluster": "Pacemaker", "os": "RHEL 9", "nodes": NODES}).ends == "RHEL 9 reaches end of support"
 
 
 @pytest.mark.parametrize(

@@ -203,7 +203,7 @@ def test_an_answer_holds_until_the_first_row_that_lists_it_ends():
     day = "2026-12-18"
     found = ADVISOR.ask("SQL Server 2022 AG on Windows Server 2022, Nutanix AOS 7.3", as_of=day, known=day).answer
 
-    assert (found.until, found.ends) == ("2027-06-30", "Nutanix AOS 7.3 leaves support")
+    assert (found.until, found.ends) == ("2027-06-30", "Nutanix AOS 7.3 reaches end of support")
 
 
 def test_azure_local_outside_its_catalogue_is_no_yes():

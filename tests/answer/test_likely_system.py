@@ -18,7 +18,7 @@ def test_the_answer_says_what_holds_on_the_system_of_the_build(command, tmp_path
 
     (tmp_path / "status.txt").write_text(STATUS)
     (tmp_path / "option.txt").write_text("stonith-enabled=false\n")
-    assert "Open until one thing is known: Do the nodes run RHEL 9.4, " in said()
+    assert "More information needed: Do the nodes run RHEL 9.4, " in said()
     assert "If so: Not supported by Red Hat" in said()
     (tmp_path / "os.yaml").write_text("nodes: [{name: a, os: Oracle Linux 9}, b]\n")
     assert "Do the nodes run RHEL" not in said()

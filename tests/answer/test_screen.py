@@ -39,7 +39,7 @@ def test_the_foot_says_what_was_left_and_where_to_read_on(advisor):
     """A file that gave nothing is never passed over in silence, and the age of the documents is always shown."""
     foot = on_rhel(advisor, "9.6", notes=b"some words\n").render(width=200).splitlines()[-1]
 
-    assert foot.startswith("  1 file was not read, or only in part. Policy data as of ")
+    assert foot.startswith("  1 file was not fully read. Policy data as of ")
     assert foot.endswith("`--full`.")
 
 
@@ -64,7 +64,7 @@ def test_a_question_that_waits_for_a_fact_is_open(advisor):
 
 def test_an_end_names_only_a_release_that_somebody_gave(advisor):
     """A version that stands in for an unknown one is never shown as the user's."""
-    assert advisor.check(windows("2022", hypervisor="vSphere 8"), **DAY).answer.ends == "VMware vSphere 8 leaves support"
+    assert advisor.check(windows("2022", hypervisor="vSphere 8"), **DAY).answer.ends == "VMware vSphere 8 reaches end of support"
     assert "vSphere" not in advisor.check(windows("2022", hypervisor="vmware"), **DAY).answer.ends
 
 

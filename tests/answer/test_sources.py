@@ -30,8 +30,8 @@ def test_what_is_not_covered_names_the_document_that_is_silent_and_the_one_that_
     answer, report = ADVISOR.ask(SILENT, **DAY).answer, shown(SILENT, form)
 
     assert answer.status == "not-covered"
-    assert "VMware Virtual Machines as Cluster Members" in report.partition("Read, and silent on it: ")[2]
-    assert "3131271" in report.partition("Looked for and not found: ")[2][:200]
+    assert "VMware Virtual Machines as Cluster Members" in report.partition("Documents that do not address it: ")[2]
+    assert "3131271" in report.partition("Documents that could not be found: ")[2][:200]
 
 
 def test_a_missing_document_on_another_subject_is_not_named():
@@ -43,7 +43,7 @@ def test_a_missing_document_on_another_subject_is_not_named():
 @pytest.mark.parametrize("form", ["text", "markdown", "html"])
 def test_a_contradiction_is_shown_with_both_pages_and_the_rule_that_chose(form):
     """In every report for people, without `--full`."""
-    told = shown(DISPUTED, form).partition("Two pages of Microsoft disagree: ")[2]
+    told = shown(DISPUTED, form).partition("Two Microsoft documents disagree: ")[2]
 
     assert all(one in told[:250] for one in ("Create a failover cluster", "KB 281662", "as the later one"))
 
@@ -81,4 +81,4 @@ def test_what_was_stated_is_not_called_ordinary():
     """Domain controllers are not taken for member servers in the line below the finding."""
     taken = [one.text for one in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in one.text]
 
-    assert taken == ["the nodes are member servers of one domain (but for what was stated)"]
+    assert taken == ["the nodes are member servers of one domain (except as stated)"]

@@ -161,7 +161,7 @@ def test_a_word_that_only_begins_with_a_name_states_nothing():
 
 def test_a_yes_names_what_it_left_out():
     """The asker sees at once where the question was taken for another."""
-    assert answer("Can we move our RHEL 9 cluster from AWS to Azure?").headline.endswith("Not judged: `AWS`")
+    assert answer("Can we move our RHEL 9 cluster from AWS to Azure?").headline.endswith("Not checked: `AWS`")
 
 
 @pytest.mark.parametrize(

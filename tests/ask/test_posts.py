@@ -42,7 +42,7 @@ def test_what_was_passed_over_or_corrected_is_shown():
     """Nothing is dropped or changed without a word."""
     found = answer("We have SQL Server 2014. Our bakery waits. Is SQL Sever 2022 suported on Windows Server 2025?")
 
-    assert found.status == "supported" and found.headline.endswith("Not judged: `SQL Server 2014`")
+    assert found.status == "supported" and found.headline.endswith("Not checked: `SQL Server 2014`")
     assert {"SQL Server 2014", "bakery", "Sever", "suported"} <= {part.words for part in found.understood}
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from headline_rule import headline_faults
 from supportable import Advisor, read_files
 
 HERE = Path(__file__).parent
@@ -33,6 +34,7 @@ def faults_of(case):
     answer = advice.answer
     if answer.status not in STATUS[case["is"]] | (STATUS["open"] if case.get("missed") or question in CHANGED else set()):
         yield f"is {answer.status}: {answer.headline}"
+    yield from headline_faults(advice.plain())
     if released and released["status"] not in STATUS["open"] and (answer.status != released["status"]) != (question in CHANGED):
         yield f"is {answer.status}, was {released['status']}, and {'is' if question in CHANGED else 'is not'} in changed.yaml"
     shown = [*(finding.rule for finding in answer.findings), *(rule.clause for rule in answer.passages)]

@@ -128,4 +128,4 @@ def test_nothing_asked_is_wrong_use(command):
     """`ask` without words says what to write."""
     run = command("ask")
 
-    assert run.returncode == 2 and "nothing was asked" in run.stderr
+    assert run.returncode == 2 and "no question given" in run.stderr

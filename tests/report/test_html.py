@@ -98,7 +98,7 @@ def test_the_picture_shows_the_range():
     assert labels == {
         "undecided": ["between unsupported and full, on the scale unsupported, limited, full"],
         "unsupported": ["unsupported, on the scale unsupported, limited, full"],
-        "silent": ["no level: the documents say nothing"],
+        "silent": ["no level: no rule applies"],
     }
 
 

@@ -105,7 +105,7 @@ def test_a_failure_can_be_handed_on():
 
     assert '"the words of doc1.members"' in failure.text and "DOC1, Section 1" in failure.text
     assert "mail.yaml:3" in failure.text
-    assert "missing: nodes.domain_role of B" in failure.text and "get it: " in failure.text
+    assert "missing: nodes.domain_role of B" in failure.text and "to find out: " in failure.text
 
 
 def test_what_was_not_read_is_said_in_every_suite():

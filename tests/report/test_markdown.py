@@ -38,7 +38,7 @@ def test_the_same_judgement_gives_the_same_bytes(judgement):
 def test_the_sections_are_those_of_the_text_report(name):
     """Markdown has the sections of the text report in the same order, and what was checked at the end."""
     judgement = ALL[name]()
-    titles = ("Why", "Not checked", "Recommended", "Who does what", "Good to know", "Left out")
+    titles = ("Why", "Not checked", "Recommended", "Responsibilities", "Vendor notes", "Left out")
     plain = [line for line in text.render(judgement).splitlines() if line in titles]
     found = re.findall(r"(?m)^## (.+)$", markdown.render(judgement))
 
@@ -49,7 +49,7 @@ def test_the_answer_stands_first():
     """The table of answers comes before any reason, one row an issuer."""
     page = markdown.render(several())
 
-    assert page.index("| Vendor | **can't say yet: 1 rule to check** |") < page.index("## Why")
+    assert page.index("| Vendor | **undecided: 1 rule to check** |") < page.index("## Why")
     assert "| Other Vendor | **supported** | fully supported |" in page
 
 
@@ -59,7 +59,7 @@ def test_the_deciding_set_and_how_to_get_it_are_said():
 
     assert "These 2 answers settle it:" in page
     assert "nodes.domain_role` of `B`" in page
-    assert "get it: `Get-CimInstance Win32_ComputerSystem | Export-Clixml` (DomainRole)" in page
+    assert "to find out: `Get-CimInstance Win32_ComputerSystem | Export-Clixml` (DomainRole)" in page
 
 
 def test_nodes_with_the_same_value_stand_in_one_line():

@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from headline_rule import headline_faults
+
 ROOT = Path(__file__).parents[2]
 SCENARIOS = sorted(path.parent for path in (ROOT / "tests" / "scenarios").glob("*/note.md"))
 
@@ -54,12 +56,15 @@ def test_the_story_is_told_as_it_was_reviewed(scenario, command):
     """Facts, answer and verdict of the scenario come out byte for byte as they were reviewed."""
     evidence = evidence_of(scenario)
     arguments = shlex.split((scenario / "arguments.txt").read_text())
+    report = command("check", evidence, *arguments, "--format", "json").stdout
     outputs = {
         "facts.txt": known(command("facts", evidence, "--format", "json").stdout),
-        "outcomes.json": outcomes(command("check", evidence, *arguments, "--format", "json").stdout),
+        "outcomes.json": outcomes(report),
         "answer.txt": command("check", evidence, *arguments).stdout,
     }
 
+    if answer := json.loads(report)["answer"]:
+        assert headline_faults(answer) == []
     for name, text in outputs.items():
         kept = scenario / name
         if os.environ.get("UPDATE_GOLDEN"):

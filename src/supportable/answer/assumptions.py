@@ -24,11 +24,11 @@ ALWAYS_NAMED = ("workload.product", "nodes.virtual", "nodes.hypervisor")
 """What decides who is involved: where it was assumed, the answer says so."""
 
 _ALL_NODES = Assumed(
-    text="the nodes named here are all, and alike where one stands for others",
+    text="there are no other nodes, or they are configured like those listed",
     fields=("nodes",),
     value=None,
     ask=False,
-    why="Nobody said that more belong to it.",
+    why="No other nodes were mentioned.",
 )
 
 
@@ -66,7 +66,7 @@ def _listed(fields: Sequence[str], settled: Settled, known: Deployment) -> Itera
         entry = settled.supposed.entries[field]
         together.setdefault((entry.says, next(iter(entry.usual(field)), None)), (entry, []))[1].append(field)
     for (says, value), (entry, names) in together.items():
-        text = _with_values(says, known) + " (but for what was stated)" * _is_contradicted(entry, known)
+        text = _with_values(says, known) + " (except as stated)" * _is_contradicted(entry, known)
         yield Assumed(text=text, fields=tuple(names), value=value, ask=_is_asked(entry, known), why=entry.why, if_so=entry.if_so)  # type: ignore[arg-type]
 
 

@@ -43,7 +43,7 @@ def with_nodes_left(deployment: Deployment) -> tuple[Deployment, Assumed | None]
 def collect_there(deployment: Deployment) -> Asked:
     """Return the one question for all that the bundles of those nodes would tell."""
     text = f"What does `supportable collect` find on {_few(nodes_left(deployment))}?"
-    return Asked(text, _FIELDS, "Run it there too, and give all bundles to `check` together")
+    return Asked(text, _FIELDS, "Run it there too, and pass all bundles to `check` together")
 
 
 def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: Sequence[Asked]) -> Iterator[str]:
@@ -55,12 +55,12 @@ def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: S
     # A file that names a system without a policy was understood, and the answer is about it.
     systems = (node.fact(_SYSTEM) for node in deployment.listing("nodes").items)
     understood = {source.file for fact in systems if isinstance(fact, Unknown) for source in fact.sources}
-    named = {"Collected and not read, or only in part": kept - understood, "Not collected": lacking - kept - manifests - unasked}
+    named = {"Collected but not fully read": kept - understood, "Not collected": lacking - kept - manifests - unasked}
     for what, files in named.items():
         if names := list(dict.fromkeys(entry.file.rpartition("/")[2] for entry in unread if entry.file in files)):
             yield f"{what}: {_few(names)}."
     if others := sum(entry.file not in kept and entry.file not in lacking for entry in unread):
-        yield f"{others} {'file was' if others == 1 else 'files were'} not read, or only in part."
+        yield f"{others} {'file was' if others == 1 else 'files were'} not fully read."
     if unasked and any(question.fields[0].startswith("workload.") for question in questions):
         yield "No database was queried: `supportable collect --login` may answer the questions about the application."
     left = nodes_left(deployment)

@@ -109,7 +109,7 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
 
 
 def _left_open(silent: Judged) -> tuple[str, list[str]]:
-    said = f"{issuer_name(silent.pack.issuer)} does not say whether this is met here: {silent.clause.says}"
+    said = f"{issuer_name(silent.pack.issuer)} does not say whether this system meets the rule: {silent.clause.says}"
     return said, fields_required(silent.clause, silent.pack)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from supportable.answer.coverage import Judged, fields_required
+from supportable.answer.parts import end_of_support
 from supportable.answer.sentences import names_of
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Some, walk
 from supportable.facts.deployment import Deployment, Item
@@ -78,7 +79,7 @@ def release_field(judged: Judged) -> str | None:
 def what_ends(end: End, judged: Judged, deployment: Deployment) -> str | None:
     """Return which release leaves support at the end of a life cycle, `None` where the deployment names none."""
     release = release_name(end, judged, deployment)
-    return None if release is None else f"{release[1]} leaves support"
+    return None if release is None else end_of_support(release[1])
 
 
 def release_name(end: End, judged: Judged, deployment: Deployment) -> tuple[str, str] | None:

@@ -135,7 +135,7 @@ class Inspection:
         if name not in rules:
             near = nearest(name, (*FIELDS, *TOPICS, *(judged.clause.id for judged in self._settled.judged)))
             hint = f"did you mean `{near}`? " if near else ""
-            raise UsageError(f"`{name}` is no field, topic or rule in force", None, f"{hint}All fields: `supportable facts --fields`")
+            raise UsageError(f"`{name}` is not a field, topic or current rule", None, f"{hint}All fields: `supportable facts --fields`")
         return set()
 
     def _outcome(self, judged: Judged, fields: Collection[str]) -> Iterator[Outcome]:

@@ -1,9 +1,14 @@
-"""An answer -> its headline: one sentence in plain English."""
+"""Builds the headline of an answer: the status and one reason, with at most one "if" or "unless".
+
+Further conditions and qualifications go into `Answer.details`, which every format shows below the headline.
+"""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from functools import cache
+from typing import NamedTuple
 
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, Answer
 from supportable.answer.sentences import day_in_words, joined
@@ -11,21 +16,47 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.dates import day_from
 
 STALE_AFTER_DAYS = 183
-"""Documents that were read longer ago than this are dated in the headline."""
-
+"""The headline warns about policy data older than this."""
 UNSIGNED = "based on an unsigned policy update"
-CONDITIONS_MAX = 3
-LEFT_MAX = 2
-_OTHERS = ("the other points below are right",)
+MORE_INFORMATION = "More information needed"
+NO_DOCUMENT = "Not covered by any document"
+UNRECOGNISED_MAX = 2
 
 
-def headline(answer: Answer, read_on: str, as_of: str) -> str:
-    """Return the headline; `read_on` is the newest day on which one of the documents was read."""
-    said = _said(answer)
+class _Draft(NamedTuple):
+    """A headline, its replacement if the reason brings a second "if" or "unless", and the lines below it."""
+
+    text: str
+    status_only: str
+    notes: tuple[str, ...] = ()
+
+
+def with_headline(answer: Answer, as_of: str) -> Answer:
+    """Return the answer with its headline and the details below it."""
+    draft, more_conditions = _draft(answer), answer.conditions[1:]
+    text, notes = draft.text, draft.notes
+    if count_conditionals(text) > 1:
+        text, more_conditions = draft.status_only, answer.conditions
+        notes = notes if answer.conditions else (as_sentence(draft.text), *notes)
     warnings = [UNSIGNED] if answer.unsigned else []
-    if read_on and _stale_after(read_on) < as_of:
-        warnings.append(f"policy data over six months old, as of {day_in_words(read_on)}")
-    return f"{said} ({'; '.join(warnings)})" if warnings else said
+    if answer.read_on and _stale_after(answer.read_on) < as_of:
+        warnings.append(f"policy data over six months old, as of {day_in_words(answer.read_on)}")
+    return answer._replace(headline=f"{text} ({'; '.join(warnings)})" if warnings else text, more_conditions=more_conditions, notes=notes)
+
+
+def count_conditionals(text: str) -> int:
+    """Return how often a text says "if" or "unless"; sentences from packs can contain their own.
+
+    >>> count_conditionals("Supported, if the cluster stops if one node fails")
+    2
+    """
+    lowered = text.lower()
+    return len(re.findall(r"\b(?:if|unless)\b", lowered)) if lowered.count("if ") + lowered.count("unless ") else 0
+
+
+def as_sentence(text: str) -> str:
+    """Return a text with a capital letter and closing punctuation."""
+    return text[:1].upper() + text[1:] + ("" if text.endswith((".", "?")) else ".")
 
 
 @cache
@@ -33,60 +64,77 @@ def _stale_after(read_on: str) -> str:
     return day_from(read_on, STALE_AFTER_DAYS)
 
 
-def _said(answer: Answer) -> str:
-    if answer.life_cycle and answer.status == OPEN:
-        return answer.life_cycle
-    deciding = [one for one in answer.findings if one.unless is None]
+def _draft(answer: Answer) -> _Draft:
     if answer.status in (NOT_SUPPORTED, LIMITED):
-        worst = [one for one in deciding if one.status == deciding[0].status]
-        word = "Not supported" if answer.status == NOT_SUPPORTED else "Limited support"
-        worse = next((one for one in answer.findings if one.unless and one.status == NOT_SUPPORTED), None)
-        if answer.status == LIMITED and worse is not None:
-            limited, refusing = _names(one.issuer for one in worst), issuer_name(worse.issuer)
-            return f"{word} by {limited}, and not supported by {refusing} unless {worse.unless}: {_inside(worse.text)}"
-        alike = [one.issuer for one in worst if one.text == worst[0].text]
-        others = [one.issuer for one in worst if one.issuer not in alike]
-        beside = f"; nor by {_names(others)}" if answer.status == NOT_SUPPORTED else f"; limited by {_names(others)}, too"
-        return f"{word} by {_names(alike)}: {_inside(worst[0].text)}" + (beside if others else "")
-    if answer.status == OPEN and answer.findings:
-        first = answer.findings[0]
-        return f"{first.text.rstrip('.')}, unless {first.unless}"
-    left = [f"`{words.partition(' (')[0]}`" for words in answer.not_understood]
-    if answer.status == OPEN and left and all(asked.fields in {assumed.fields for assumed in answer.assumed} for asked in answer.questions):
-        return (
-            f"Open: {_few(left)} {'was' if len(left) == 1 else 'were'} not recognised and could change the result; no other problem found"
-        )
+        return _failed(answer)
     if answer.status == OPEN:
-        first_question = answer.questions[0].text if answer.questions else "see what is open"
-        return f"Open until one thing is known: {first_question}" if len(answer.questions) < 2 else f"Open: {first_question}"
-    if answer.status == NOT_COVERED:
-        question, more = answer.not_covered[0], len(answer.not_covered) - 1
-        said = f"No document answers this: {question}" if question.endswith("?") else question
-        said = f"{answer.life_cycle}. {said}" if answer.life_cycle else said
-        return said + (f" (and {more} more)" if more else "")
-    conditions = answer.conditions
-    by = f" by {_names(answer.involved)}" if answer.involved else ""
-    by += f" only through {joined(list(answer.bought))}" if answer.bought else ""
-    by += ", by waiver" if any(one.by_waiver for one in answer.fine) else ""
-    # What was not understood may be what the question is about.
-    but = f", but {_few(left)} {'was' if len(left) == 1 else 'were'} not understood" if left else ""
-    but += "".join(f"; {one}" for one in answer.caveats)
-    if not conditions:
-        return f"Supported{by}{but}"
-    shown = conditions[:CONDITIONS_MAX]
-    return f"Supported{by}, if {joined([*shown, *_OTHERS[: len(conditions) - len(shown)]])}{but}"
+        return _open(answer)
+    return _not_covered(answer) if answer.status == NOT_COVERED else _supported(answer)
 
 
-def _few(words: list[str]) -> str:
-    """Return the first words, and how many there are beside them."""
-    more = len(words) - LEFT_MAX
-    return joined([*words[:LEFT_MAX], f"{more} more"] if more > 0 else words)
+def _failed(answer: Answer) -> _Draft:
+    certain = [finding for finding in answer.findings if finding.unless is None]
+    worst = [finding for finding in certain if finding.status == certain[0].status]
+    label = "Not supported" if answer.status == NOT_SUPPORTED else "Limited support"
+    worse = next((finding for finding in answer.findings if finding.unless and finding.status == NOT_SUPPORTED), None)
+    if answer.status == LIMITED and worse is not None:
+        limiting = _vendors(finding.issuer for finding in worst)
+        status = f"{label} by {limiting}, and not supported by {issuer_name(worse.issuer)} unless {worse.unless}"
+        return _Draft(f"{status}: {worse.text.rstrip('.')}", status)
+    agreeing = [finding.issuer for finding in worst if finding.text == worst[0].text]
+    others = _vendors(finding.issuer for finding in worst if finding.issuer not in agreeing)
+    status = f"{label} by {_vendors(agreeing)}"
+    notes = (f"Also {label.lower()} by {others}, for another reason.",) if others else ()
+    return _Draft(f"{status}: {worst[0].text.rstrip('.')}", status, notes)
 
 
-def _names(issuers: Iterable[str]) -> str:
-    return joined([issuer_name(one) for one in dict.fromkeys(issuers)])
+def _open(answer: Answer) -> _Draft:
+    if answer.life_cycle:
+        return _Draft(answer.life_cycle, MORE_INFORMATION)
+    if answer.findings:
+        first = answer.findings[0]
+        label = "Not supported" if first.status == NOT_SUPPORTED else "Limited support"
+        return _Draft(f"{first.text.rstrip('.')}, unless {first.unless}", f"{label}, unless {first.unless}")
+    assumed = {assumption.fields for assumption in answer.assumed}
+    if answer.not_understood and all(question.fields in assumed for question in answer.questions):
+        text = f"{MORE_INFORMATION}: {_unrecognised(answer)} and could change the result"
+        return _Draft(text, MORE_INFORMATION, ("No other problem was found.",))
+    if not answer.questions:
+        return _Draft(MORE_INFORMATION, MORE_INFORMATION)
+    # A question can be followed by an explanation.
+    question, mark, explanation = answer.questions[0].text.partition("? ")
+    return _Draft(f"{MORE_INFORMATION}: {question}{mark.rstrip()}", MORE_INFORMATION, (as_sentence(explanation),) if explanation else ())
 
 
-def _inside(sentence: str) -> str:
-    """Return a sentence as part of another: without its full stop."""
-    return sentence.rstrip(".")
+def _not_covered(answer: Answer) -> _Draft:
+    point, more = answer.not_covered[0], len(answer.not_covered) - 1
+    text = f"{NO_DOCUMENT}: {point}" if point.endswith("?") else point
+    text = f"{answer.life_cycle}. {text}" if answer.life_cycle else text
+    return _Draft(text + (f" (and {more} more)" if more else ""), NO_DOCUMENT)
+
+
+def _supported(answer: Answer) -> _Draft:
+    status = f"Supported by {_vendors(answer.involved)}" if answer.involved else "Supported"
+    status += f" only through {joined(list(answer.bought))}" if answer.bought else ""
+    status += ", by waiver" if any(check.by_waiver for check in answer.fine) else ""
+    # An unrecognised word may be what the question is about, so it comes first.
+    caveats = [*([_unrecognised(answer)] if answer.not_understood else []), *answer.caveats]
+    notes = tuple(map(as_sentence, caveats))
+    if answer.conditions:
+        more = len(answer.conditions) - 1
+        count = f" (and {more} more {'condition' if more == 1 else 'conditions'})" if more else ""
+        return _Draft(f"{status}, if {answer.conditions[0]}{count}", f"{status}, with conditions", notes)
+    if caveats and not answer.bought:
+        return _Draft(f"{status}, but {caveats[0]}", status, notes[1:])
+    return _Draft(status, status, notes)
+
+
+def _unrecognised(answer: Answer) -> str:
+    words = [f"`{text.partition(' (')[0]}`" for text in answer.not_understood]
+    more = len(words) - UNRECOGNISED_MAX
+    listed = joined([*words[:UNRECOGNISED_MAX], f"{more} more"] if more > 0 else words)
+    return f"{listed} {'was' if len(words) == 1 else 'were'} not recognised"
+
+
+def _vendors(issuers: Iterable[str]) -> str:
+    return joined([issuer_name(issuer) for issuer in dict.fromkeys(issuers)])

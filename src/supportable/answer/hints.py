@@ -12,7 +12,7 @@ from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
 from supportable.facts.ways import Way, ways_in_words
 
-_NOT_IN_IT = Way("the output that was given does not show it: write it into a deployment file")
+_NOT_IN_IT = Way("the output you provided does not show it: add it to a deployment file")
 
 
 def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ()) -> str:
@@ -22,7 +22,7 @@ def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ())
     """
     fact = known.fact(field)
     if isinstance(fact, Unknown) and fact.disputed:
-        return f"{fact.reason[:1].upper()}{fact.reason[1:]}. If these are separate systems, check each by itself"
+        return f"{fact.reason[:1].upper()}{fact.reason[1:]}. If these are separate systems, check them separately"
     ways = next((ways for name, ways in table("collect") if name == field), None) or (Way(collect_hint(field)),)
     # A node whose system is unknown would keep the commands of every system.
     nodes = [{**known.values, **node.values} for node in known.listing("nodes").items if "nodes.os.release" in node.values]

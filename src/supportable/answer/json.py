@@ -11,6 +11,7 @@ from supportable.facts.fact import ABSENT
 def plain_of(answer: Answer) -> dict[str, Any]:
     """Return an answer as plain values."""
     seldom = {
+        "details": list(answer.details),
         "conditions": list(answer.conditions),
         "passages": [plain_rule(rule) for rule in answer.passages],
         "more_rules": [plain_rule(rule) for rule in answer.more_rules],

@@ -56,7 +56,7 @@ def with_life_cycle(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
     said += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, ground, as_of=as_of)))
     unknown = [*_unknown(known), *([] if alone else ["whether it is in a cluster"])]
     said += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
-    return answer._replace(life_cycle=said, until=first.day, ends=f"{first.name} leaves support")
+    return answer._replace(life_cycle=said).with_end(first.day, first.name)
 
 
 def is_machine(known: Deployment) -> bool:

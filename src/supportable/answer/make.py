@@ -14,10 +14,10 @@ from supportable.answer.assumptions import assumptions
 from supportable.answer.bundles import collect_there, with_nodes_left
 from supportable.answer.coverage import Judged, is_life_cycle
 from supportable.answer.covered import covered
-from supportable.answer.ends import End, last_day, release_field, what_ends
+from supportable.answer.ends import End, last_day, release_field, release_name
 from supportable.answer.findings import Failure, matrices_of, matter_of, problem_of, worded
 from supportable.answer.ground import Ground, are_hosts, ground_among_many, ground_of
-from supportable.answer.headline import headline
+from supportable.answer.headline import with_headline
 from supportable.answer.hints import how_to_find
 from supportable.answer.looks import Looks, Memory
 from supportable.answer.machines import with_life_cycle
@@ -34,6 +34,7 @@ from supportable.answer.parts import (
     Fine,
     Problem,
     Understood,
+    end_of_support,
 )
 from supportable.answer.precedence import with_precedence
 from supportable.answer.questions import IDENTITY, is_known
@@ -53,7 +54,7 @@ from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, TRUE, Compiled
 from supportable.verdict.judge import Judgement
 
-_OF_HOSTS = "of the hosts only the release and the stated features were checked"
+_OF_HOSTS = "only the release and the stated features of the hosts were checked"
 
 
 def answer_of(judgement: Judgement, memory: Memory | None = None) -> Answer:
@@ -83,7 +84,7 @@ def _with_likely_system(answer: Answer, judgement: Judgement) -> Answer:
     ground = ground_of(judgement._replace(deployment=supposed))
     then = _headed(_answer(ground, supposed, brief=True), ground, judgement.as_of)
     remains = then.status == OPEN and then.questions and not then.findings
-    outcome = f" If so, this remains open: {then.questions[0].text}" if remains else f" If so: {then.headline}"
+    outcome = f" If so, the next question is: {then.questions[0].text}" if remains else f" If so: {then.headline}"
     question = answer.questions[0]._replace(text=f"Do the nodes run {name}, for which the cluster software was built?{outcome}")
     return answer._replace(questions=(question, *answer.questions[1:]))
 
@@ -99,7 +100,7 @@ def _headed(answer: Answer, ground: Ground, as_of: str) -> Answer:
         involved=ground.involved, read_on=ground.read_on, unsigned=ground.unsigned
     )
     answer = with_life_cycle(answer, ground, as_of=as_of)
-    return answer._replace(headline=headline(answer, ground.read_on, as_of))
+    return with_headline(answer, as_of)
 
 
 def _typed(deployment: Deployment) -> dict[str, Any]:
@@ -124,7 +125,7 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     looks = Looks(whole, ground.memory)
     problems = (*_worst_first(standing, looks), *_once(problem_of(one, looks) for one in perhaps))
     if not standing and (others := other_systems(whole)):
-        silent = tuple(f"Does anybody support this on {one}?" for one in others)
+        silent = tuple(f"Does any vendor support this on {one}?" for one in others)
         return Answer(
             NOT_COVERED, "", findings=problems, fine=bought, not_covered=silent, found="" if brief else what_runs(ground.known, whole)
         )
@@ -138,7 +139,8 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     settled = settle(ground, strict=strict)
     found = covered(ground, settled, strict=strict, brief=brief)
     caveats = (*only_announced(strict), *([_OF_HOSTS] if are_hosts(ground.known) else []))
-    made = Answer("", "", findings=problems, fine=(*bought, *found.fine), bought=_purchases(failed, strict), caveats=caveats)
+    offers = tuple(dict.fromkeys(failure.offered for failure in failed if failure.bought))
+    made = Answer("", "", findings=problems, fine=(*bought, *found.fine), bought=offers, caveats=(*_offer_scope(offers, strict), *caveats))
     made = made if brief else with_precedence(made, ground, settled=settled)
     if not brief:
         fatal = [failure.judged for failure in standing if failure.level is Level.UNSUPPORTED]
@@ -146,8 +148,7 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     if unsupported:
         return made._replace(status=NOT_SUPPORTED)
     made = made if brief else made._replace(advice=advice_of(settled.judged, ground.known))
-    end = _first_end(ground, settled, whole)
-    made = made._replace(until=end[0], ends=end[1])
+    made = _with_first_end(made, ground, settled, stated=whole)
     waiting = [(one, missing) for one, missing in settled.open(ground) if missing]
     assumed = assumptions(ground, settled, strict, answered=found.read)
     questions = ranked_questions(ground, settled, lacking=found.lacking, waiting=waiting, assumed=assumed, unless_bought=perhaps)
@@ -188,16 +189,16 @@ def _once(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     return tuple(found.values())
 
 
-def _purchases(failed: Iterable[Failure], strict: Iterable[Judged]) -> tuple[str, ...]:
-    """Return what was bought, each once; with what it gives where that is said of the one thing that was bought."""
-    offers = dict.fromkeys(one.offered for one in failed if one.bought)
+def _offer_scope(offers: Sequence[str], strict: Iterable[Judged]) -> list[str]:
+    """Return what an offer provides, if exactly one was bought and a document describes it."""
+    if len(offers) != 1:
+        return []
     gives = [one.clause.says.rstrip(".") for one in strict if one.code == TRUE and "what-was-bought" in one.clause.answers]
-    more = f" ({gives[0][0].lower()}{gives[0][1:]})" if gives and len(offers) == 1 else ""
-    return tuple(name + more for name in offers)
+    return [f"{offers[0]}: {text[0].lower()}{text[1:]}" for text in gives[:1]]
 
 
 def _bought(failure: Failure) -> Fine:
-    text = f"Still covered by {failure.offered}." if failure.included else f"{failure.offered}: bought, and still running."
+    text = f"Still covered by {failure.offered}." if failure.included else f"{failure.offered}: purchased and still active."
     return Fine(failure.judged.pack.issuer, failure.judged.clause.id, text)
 
 
@@ -207,26 +208,28 @@ def _waived(ground: Ground, strict: Iterable[Judged]) -> Iterator[Fine]:
         waiver = ground.waived.get(one.clause.id)
         if waiver is not None and one.code == FALSE:
             matter = matter_of(one.clause, one.pack, ground.known)
-            left = ", which leaves limited support" if ground.counts(one) else ""
+            left = ", with limited support" if ground.counts(one) else ""
             said = (
                 f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference}){left}: {matter}"
             )
             yield Fine(issuer=one.pack.issuer, clause=one.clause.id, text=said, by_waiver=True)
 
 
-def _first_end(ground: Ground, settled: Settled, stated: Deployment) -> tuple[str, str] | tuple[None, None]:
-    """Return the next day after which a requirement that is met fails, and what ends then. Only a `stated` release gives a day."""
+def _with_first_end(answer: Answer, ground: Ground, settled: Settled, *, stated: Deployment) -> Answer:
+    """Add the next date after which a passing requirement fails, and what ends then. Only a `stated` release gives a date."""
     waivers = [ground.waived[one.clause.id] for one in settled.judged if one.code == FALSE and one.clause.id in ground.waived]
-    ends = [(one.ending.last_day, f"the waiver {one.reference} ends") for one in waivers]
+    ends = [(one.ending.last_day, f"the waiver {one.reference} ends", "") for one in waivers]
     holding = (judged for judged in settled.judged if judged.code == TRUE and ground.counts(judged))
     found = [(end, judged) for judged in holding if (end := settled.looks.of(judged, _last_day)) is not None]
     for end, judged in sorted(found, key=lambda pair: pair[0].day):
-        release = what_ends(end, judged, stated)
+        release = release_name(end, judged, stated)
         if release is not None or release_field(judged) is None:
             rule = f"this rule is no longer met: {judged.clause.says.rstrip('.')}"
-            ends.append((end.day, release if release and is_life_cycle(judged.pack) else rule))
+            name = release[1] if release and is_life_cycle(judged.pack) else ""
+            ends.append((end.day, end_of_support(name) if name else rule, name))
             break
-    return min(ends, default=(None, None))
+    until, text, name = min(ends, default=(None, None, ""))
+    return answer._replace(until=until, ends=text, ending_release=name)
 
 
 def _last_day(one: Judged, looks: Looks) -> End | None:

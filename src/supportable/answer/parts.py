@@ -13,6 +13,11 @@ ONE_SYSTEM, SEVERAL, POINT = "system", "systems", "point"
 """What a verdict is about: one system, all the systems that a question may mean, or one point whatever the system."""
 
 
+def end_of_support(release: str) -> str:
+    """Return the text of `Answer.ends` for a release."""
+    return f"{release} reaches end of support"
+
+
 class Where(NamedTuple):
     """Where a fact was read; `words` where it was said in a question."""
 
@@ -180,6 +185,22 @@ class Answer(NamedTuple):
     """What runs there, where no rule names it because no policy covers its operating system."""
     life_cycle: str = ""
     """Until when its releases are in support, for a machine that is not known to be in a cluster. The headline opens with it."""
+    more_conditions: tuple[str, ...] = ()
+    """The `conditions` that the headline does not name."""
+    notes: tuple[str, ...] = ()
+    """Sentences that qualify the headline."""
+    ending_release: str = ""
+    """The release whose support ends on `until`; empty if something else ends then."""
+
+    @property
+    def details(self) -> tuple[str, ...]:
+        """The sentences to show directly below the headline: further conditions, then notes."""
+        label = "Conditions" if self.more_conditions == self.conditions else "Further conditions"
+        return (f"{label}: {'; '.join(self.more_conditions)}.", *self.notes) if self.more_conditions else self.notes
+
+    def with_end(self, day: str | None, release: str) -> Answer:
+        """Return the answer as valid until a release reaches end of support."""
+        return self._replace(until=day, ends=end_of_support(release), ending_release=release) if day else self
 
     @property
     def conditions(self) -> tuple[str, ...]:

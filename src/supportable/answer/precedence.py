@@ -53,5 +53,7 @@ def _says_otherwise(clause: Clause, prevailing: Judged, *, settled: Settled, bla
 def _told(clause: Clause, prevailing: Judged, *, rule: YieldsTo) -> Precedence:
     pack = prevailing.pack
     first, second = (pack.document(one.citation.document).title for one in (prevailing.clause, clause))
-    text = f'Two pages of {issuer_name(pack.issuer)} disagree: "{first}" outranks "{second}" as {_RULES[rule.rule]}. {rule.why}'
+    text = (
+        f'Two {issuer_name(pack.issuer)} documents disagree: "{first}" takes precedence over "{second}" as {_RULES[rule.rule]}. {rule.why}'
+    )
     return Precedence(issuer=pack.issuer, prevailing=rule.clause, yielding=clause.id, rule=rule.rule, text=text)

@@ -68,7 +68,7 @@ def procedure_lines(best: Sequence[Rule], rest: Sequence[Rule], width: int) -> I
         conditions = rule.conditions and f"{rule.conditions[0].upper()}{rule.conditions[1:]}."
         details = filter(None, (scope_of(rule), conditions, rule.words and f'"{rule.words}"'))
         yield from _entry(rule._replace(rows=()), number, " ".join(details) or "Always.", width)
-    yield from listed_lines("The rest of the procedure, in order:", rest, width)
+    yield from listed_lines("Remaining steps of the procedure:", rest, width)
     yield from ("", *_sources(best, width, numbered=True))
 
 

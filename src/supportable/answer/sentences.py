@@ -52,10 +52,10 @@ def days_in_words(as_of: str, known: str) -> str:
     """Return the day judged for; what was published later is named only where it makes a difference.
 
     >>> days_in_words("2026-12-18", "2026-12-18"), days_in_words("2009-06-30", "2026-12-18")
-    ('18 December 2026', '30 June 2009, by what was published until 18 December 2026')
+    ('18 December 2026', '30 June 2009, based on documents published up to 18 December 2026')
     """
     day, until = (day_in_words(one) if one.count("-") == 2 else one for one in (as_of, known))
-    return day if day == until else f"{day}, by what was published until {until}"
+    return day if day == until else f"{day}, based on documents published up to {until}"
 
 
 def joined(words: Sequence[str], last: str = "and") -> str:
@@ -166,7 +166,7 @@ def question_of(field: str) -> str:
         return f"W{meaning[1:]}?"
     if FIELDS[field].kind == "integer" and not meaning.startswith("the ") and ", in " not in meaning:
         return f"How many {meaning}?"
-    return f"What is {meaning}?" if meaning.startswith("the ") else f"Please say {meaning}."
+    return f"What is {meaning}?" if meaning.startswith("the ") else f"Please specify {meaning}."
 
 
 def _meaning(field: str) -> str:

@@ -30,7 +30,7 @@ def with_silence(
 def silence_in_words(answer: Answer) -> list[str]:
     """Return which documents are silent and which are missing, a sentence each."""
     read = joined(list(dict.fromkeys(f'"{one.document}"' for one in answer.silent)))
-    said = {"Read, and silent on it": read, "Looked for and not found": "; ".join(answer.looked_for)}
+    said = {"Documents that do not address it": read, "Documents that could not be found": "; ".join(answer.looked_for)}
     return [f"{what}: {documents}." for what, documents in said.items() if documents]
 
 

@@ -22,7 +22,7 @@ from supportable.policy.versions import has_build, is_shown_current
 SUPPOSED = Source("(ordinary)")
 """The source of a fact that nobody gave."""
 
-REQUIRED = Unknown("whatever the documents ask for")
+REQUIRED = Unknown("whatever the documents require")
 """A fact of which the product's setup sees to it that it is right."""
 
 UNNAMED = "a node"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from supportable.answer.headline import as_sentence
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, PROCESS, SUPPORTED, VERDICT, Answer, Assumed, Problem
 from supportable.answer.rule_text import Paint, listed_lines, painter, procedure_lines, rule_lines
 from supportable.answer.sentences import day_in_words, joined
@@ -29,10 +30,10 @@ _ROOM = 80
 
 _AFTER_RULES = (
     "For a verdict on one rule, ask again with `--rule 1` (or 2, 3, ...).",
-    "If none of these fits, the policies here may not cover your question.",
+    "If none of these fits, the installed policies may not cover your question.",
 )
 _AFTER_NOTHING = ("Name the product and what you want to do with it, in English. `supportable policy show` lists what is covered.",)
-_AFTER_A_PROCEDURE = ('To follow a support case by this policy: `supportable case open PATH --issue "..."`, then `supportable case next`.',)
+_AFTER_A_PROCEDURE = ('To track a case under this policy: `supportable case open PATH --issue "..."`, then `supportable case next`.',)
 
 
 def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool = False, *, full: bool = False) -> str:
@@ -44,6 +45,7 @@ def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool 
     lines = [_title(name, day_in_words(as_of), width)]
     style = _CONDITIONAL if answer.conditions else f"1;{_COLOURS[answer.status]}"
     lines += [paint(line, style) for line in filled(printable(answer.headline), width, 0, 2)]
+    lines += [line for detail in answer.details for line in filled(printable(detail), width, 2, 4)]
     parts = [_asked_rule, _problems, _found, _not_covered, _notes, _contradictions, _fine, _assumed, _questions, _related, _typed]
     if answer.kind != VERDICT:
         parts = [_procedure if answer.kind == PROCESS else _closest, _system, _next_steps, *([_typed] if full else [])]
@@ -51,8 +53,14 @@ def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool 
         body = list(part(answer, width, paint))
         lines += ["", *body] if body else []
     if answer.until is not None and answer.status != NOT_SUPPORTED:
-        lines += ["", *filled(printable(f"This holds until {day_in_words(answer.until)}: {answer.ends}."), width, 2, 4)]
+        lines += ["", *filled(printable(validity(answer)), width, 2, 4)]
     return "\n".join(lines) + "\n"
+
+
+def validity(answer: Answer) -> str:
+    """Return until when an answer is valid, and what ends then."""
+    reason = f"end of support for {answer.ending_release}" if answer.ending_release else answer.ends
+    return f"Valid until {day_in_words(answer.until or '')} ({reason})."
 
 
 def read_on(answer: Answer, gaps: Iterable[str], width: int) -> str:
@@ -66,8 +74,9 @@ def read_on(answer: Answer, gaps: Iterable[str], width: int) -> str:
 
 
 def one_line(answer: Answer, name: str) -> str:
-    """Return the answer in one line."""
-    return f"{printable(name)}: {printable(answer.headline)}\n"
+    """Return the headline and its notes in one line."""
+    text = " ".join((as_sentence(answer.headline), *answer.notes)) if answer.notes else answer.headline
+    return f"{printable(name)}: {printable(text)}\n"
 
 
 def _title(name: str, day: str, width: int) -> str:
@@ -115,7 +124,7 @@ def _details(alike: Sequence[Problem], several: bool, width: int) -> Iterator[st
         lines.setdefault(str(place.file), []).extend([place.line] if place.line else [])
     if lines:
         files = _few([_in_file(file, sorted(set(numbers))) for file, numbers in lines.items()], FILES_MAX)
-        yield from filled(printable(f"Seen in {joined(files)}"), width, _LABEL, _LABEL + 2)
+        yield from filled(printable(f"Found in {joined(files)}"), width, _LABEL, _LABEL + 2)
 
 
 def _in_file(file: str, lines: list[int]) -> str:
@@ -130,7 +139,7 @@ def _few(words: list[str], most: int) -> list[str]:
 
 def _closest(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     yield from rule_lines(answer.passages, width, paint)
-    yield from listed_lines("The other rules of the document you named:", answer.more_rules, width)
+    yield from listed_lines("Other rules in the document you named:", answer.more_rules, width)
 
 
 def _procedure(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
@@ -176,11 +185,11 @@ def _found(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 def _not_covered(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     for one in answer.not_covered[:COVERED_MAX]:
-        yield from _labelled("open", one, width, paint, "36")
+        yield from _labelled("?", one, width, paint, "36")
     if len(answer.not_covered) > COVERED_MAX:
         yield from filled(f"{len(answer.not_covered) - COVERED_MAX} more: `--full` lists them", width, _LABEL, _LABEL)
     if answer.not_covered:
-        for one in (*silence_in_words(answer), "No document that is known here answers this: ask the vendor."):
+        for one in (*silence_in_words(answer), "No known document answers this. Ask the vendor."):
             yield from filled(printable(one), width, _LABEL, _LABEL + 2)
 
 
@@ -210,7 +219,7 @@ def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
         shown.append(taken.pop(0))
     if shown:
         more = f"; and {len(taken)} more (`--full`)" if taken else ""
-        yield from filled(printable(f"Taken for ordinary (say so if one is wrong): {'; '.join(shown)}{more}."), width, 2, 4)
+        yield from filled(printable(f"Assumptions: {'; '.join(shown)}{more}."), width, 2, 4)
 
 
 def _sayings(assumed: Sequence[Assumed]) -> list[str]:
@@ -220,7 +229,8 @@ def _sayings(assumed: Sequence[Assumed]) -> list[str]:
 def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     if not answer.questions:
         return
-    yield "  One question:" if len(answer.questions) == 1 else "  Questions that can change this, the most useful first:"
+    several = len(answer.questions) > 1
+    yield "  Questions that could change the result, most important first:" if several else "  Question that could change the result:"
     for one in answer.questions:
         yield from filled(printable(f"- {one.text}"), width, 4, 6)
         if one.how and one.how != "Ask the administrator":
@@ -231,8 +241,8 @@ def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield what the words of a person were taken for, and those that nobody understood."""
     taken = [f"`{one.words}` is {one.text}" for one in answer.understood if not one.implied]
     implied = [f"{one.text} ({one.words})" for one in answer.understood if one.implied]
-    for label, parts in (("Understood", taken), ("Implied, not stated", implied)):
+    for label, parts in (("Recognised", taken), ("Implied, not stated", implied)):
         if parts:
             yield from filled(printable(f"{label}: {'; '.join(parts)}."), width, 2, 4)
     if answer.not_understood:
-        yield from filled(printable(f"Not understood: {', '.join(answer.not_understood)}."), width, 2, 4)
+        yield from filled(printable(f"Not recognised: {', '.join(answer.not_understood)}."), width, 2, 4)

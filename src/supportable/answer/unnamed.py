@@ -21,10 +21,10 @@ def with_unnamed(deployment: Deployment) -> tuple[Deployment, Assumed | None]:
         return deployment, None
     items = tuple(Item(one.name, {**facts, **one.facts}, values | one.values) for one in nodes.items)
     assumed = Assumed(
-        text=f"every node is like the machine of {loose[0].source.file}",
+        text=f"every node is configured like the machine in {loose[0].source.file}",
         fields=("nodes", *lacking),
         value=None,
         ask=False,
-        why="The file does not say of which machine it is.",
+        why="The file does not say which machine it describes.",
     )
     return deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)}), assumed

@@ -40,7 +40,7 @@ def unknown_versions(known: Deployment) -> Iterator[str]:
     """Yield a question for each version that `known_releases` does not know, of products that have no life cycle in the packs."""
     for values in [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]:
         for entry, version in unknown_releases(values):
-            yield f"Is there such a release as {entry.name} {version}? The newest one known here is {entry.newest}."
+            yield f"Is there such a release as {entry.name} {version}? The latest known release is {entry.newest}."
 
 
 def _named(one: Judged) -> str:
@@ -65,7 +65,7 @@ def taken_for_released(judged: Iterable[Judged], unnamed: Collection[str]) -> It
 def only_announced(judged: Iterable[Judged]) -> tuple[str, ...]:
     """Return what a yes says of an update that was named, and of which the documents know only that it is to come."""
     announced = any(one.code == TRUE and "announced-update" in one.clause.answers for one in judged)
-    return ("that update was announced, and no document here shows that it came out",) if announced else ()
+    return ("that update was announced, and no known document confirms its release",) if announced else ()
 
 
 def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Iterable[Judged]) -> Supposed:
@@ -82,7 +82,7 @@ def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Itera
         if entries[field].values[field] is not AS_REQUIRED:
             name = f"{short}{latest}" if latest else "no update"
             entries[field] = entries[field]._replace(
-                says=f"{name}, as of that day", values={field: (latest,)}, if_so=f"{name} is installed"
+                says=f"{name}, as of that date", values={field: (latest,)}, if_so=f"{name} is installed"
             )
     return supposed._replace(deployment=deployment, entries=entries)
 

@@ -40,7 +40,7 @@ def application_in_doubt(ground: Ground) -> list[Identity]:
     judged = usual.run(usual.known)
     standing = [one.judged for one in failures(usual.known, _failing(usual, judged), judged) if one.stands]
     matters = (matter_of(one.clause, one.pack, usual.known) for one in standing[:1])
-    return [Identity(PRODUCT, f"{_WHICH} Unless it has rules of its own, this is a fault: {one}") for one in matters]
+    return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {one}") for one in matters]
 
 
 def surely_failing(ground: Ground, judged: Sequence[Judged]) -> list[Failure]:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from supportable.answer.headline import MORE_INFORMATION, as_sentence
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, POINT, SEVERAL, SUPPORTED, Answer, Asked, Assumed
 from supportable.answer.sentences import joined, question_of
 from supportable.answer.topics import condition
@@ -26,16 +27,17 @@ def of_alternatives(each: Mapping[str, Answer]) -> Answer:
     first = min(answers, key=lambda answer: answer.until or "never")
     parts: dict[str, Any] = {part: tuple(dict.fromkeys(item for answer in answers for item in getattr(answer, part))) for part in _JOINED}
     understood = tuple({part.words: part for answer in answers for part in answer.understood}.values())
-    notes = tuple({note.text: note for answer in answers for note in answer.third_party}.values())
-    whole = first._replace(**parts, understood=understood, third_party=notes, about=SEVERAL)
+    components = tuple({note.text: note for answer in answers for note in answer.third_party}.values())
+    whole = first._replace(**parts, understood=understood, third_party=components, about=SEVERAL)
     found = {answer.status for answer in answers}
     if found == {SUPPORTED} and all(answer.about != POINT for answer in answers):
         return whole._replace(headline="")
-    if len({answer.headline for answer in answers}) == 1 and len(found) == 1:
+    if len({(answer.headline, answer.details) for answer in answers}) == 1 and len(found) == 1:
         return whole
+    whole = whole._replace(more_conditions=whole.conditions if found == {SUPPORTED} else (), notes=())
     if found.isdisjoint(_WORDS):
-        lines = (f"With {name}: {answer.headline}" for name, answer in each.items())
-        return whole._replace(status=OPEN, headline=" ".join(line if line.endswith((".", "?")) else f"{line}." for line in lines))
+        notes = tuple(" ".join((as_sentence(f"With {name}: {answer.headline}"), *answer.notes)) for name, answer in each.items())
+        return whole._replace(status=OPEN, headline=f"{MORE_INFORMATION} for {joined(list(each))}", notes=notes)
     said = _by_status(each, "with")
     if len(found) == 1 or found == REFUSED:
         return whole._replace(status=first.status if len(found) == 1 else LIMITED, headline=said[0].upper() + said[1:])
@@ -90,7 +92,7 @@ def _only(field: str, names: str) -> Assumed:
 def _by_status(each: Mapping[str, Answer], preposition: str) -> str:
     names: dict[str, list[str]] = {}
     for name, answer in each.items():
-        names.setdefault(_WORDS.get(answer.status, "open"), []).append(name)
+        names.setdefault(_WORDS.get(answer.status, "undecided"), []).append(name)
     return "; ".join(f"{words} {preposition} {joined(own)}" for words, own in names.items())
 
 
@@ -110,6 +112,8 @@ def _for_the_family(answer: Answer, field: str, release: str, *, alike: bool) ->
     family = family_name(field, family_of(release, field)) if alike else name
     return answer._replace(
         headline=answer.headline.replace(name, family),
+        notes=tuple(note.replace(name, family) for note in answer.notes),
+        more_conditions=tuple(text.replace(name, family) for text in answer.more_conditions),
         findings=tuple(finding._replace(text=finding.text.replace(name, family)) for finding in answer.findings),
         not_covered=tuple(question.replace(name, family) for question in answer.not_covered),
         about=SEVERAL,

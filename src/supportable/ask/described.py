@@ -24,12 +24,14 @@ def reading_of_words(text: str, question: Question) -> Reading:
     systems = parse(text, question.as_of).systems
     if len(systems) > 1:
         labels = ", ".join(system.label for system in systems)
-        raise UsageError(f"the words name several systems: {labels}", None, "name the one that is meant")
+        raise UsageError(f"the text describes several systems: {labels}", None, "describe only one of them")
     deployment = systems[0].deployment
     name = _name(deployment)
     if not name:
         raise UsageError(
-            f"`{text[:80]}` names no file and no system", None, "name evidence, or the application and operating system with their releases"
+            f"`{text[:80]}` is neither a file nor a description of a system",
+            None,
+            "specify evidence files, or the application and operating system with their releases",
         )
     return Reading(deployment._replace(name=name), (), ())
 

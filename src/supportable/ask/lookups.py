@@ -41,7 +41,7 @@ def most_nodes(system: System, engine: Engine) -> Answer | None:
     within, beyond = of_size(bounds[place]), of_size(bounds[place] + 1)
     if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
         return beyond._replace(
-            headline=f"At least {bounds[place]} nodes; no document known here names the limit", fine=within.fine, about=POINT
+            headline=f"At least {bounds[place]} nodes; no known document states the limit", notes=(), fine=within.fine, about=POINT
         )
     if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.findings[0].clause not in clauses:
         return None

@@ -66,17 +66,17 @@ class NextQuestion(NamedTuple):
         beside = {name: value for name, value in self.known.items() if not isinstance(value, _Absent)}
         made = understand(text, field=self.field if self.field in FIELDS else None, known=beside)
         if made.questions:
-            raise UsageError(f"`{text}` may mean {told_choices(made.questions[0].meanings)}", None, "say which")
+            raise UsageError(f"`{text}` may mean {told_choices(made.questions[0].meanings)}", None, "specify which one")
         if self.field == "nodes" and text.isdecimal():
             return {**nothing, "nodes": int(text)}
         if not made.fields:
-            raise UsageError(f"`{text}` was not understood", None, self._hint())
+            raise UsageError(f"`{text}` was not recognised", None, self._hint())
         return {**nothing, **{name: "none" if value is ABSENT else value for name, value in made.fields.items()}}
 
     def _hint(self) -> str:
         usual = ", ".join(one.text for one in self.choices[:6])
-        wanted = {"integer": "write a whole number", "version": "write a version, such as 8.0", "date": "write a day, such as 2026-01-31"}
-        return f"answer one of: {usual}" if usual else wanted.get(self.kind, "write it in other words")
+        wanted = {"integer": "enter a whole number", "version": "enter a version, such as 8.0", "date": "enter a date, such as 2026-01-31"}
+        return f"answer one of: {usual}" if usual else wanted.get(self.kind, "try different wording")
 
 
 def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> Iterator[NextQuestion]:

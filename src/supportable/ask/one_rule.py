@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from supportable.answer.coverage import NAMING, Judged, fields_required
 from supportable.answer.findings import failures, problem_of
 from supportable.answer.ground import Ground, ground_of
-from supportable.answer.headline import headline
+from supportable.answer.headline import with_headline
 from supportable.answer.hints import how_to_find
 from supportable.answer.looks import Looks
 from supportable.answer.parts import NOT_COVERED, OPEN, SUPPORTED, VERDICT, Answer, Asked, Assumed, Fine
@@ -32,8 +32,8 @@ from supportable.policy.question import Question
 from supportable.search.query import Query
 from supportable.verdict.judge import Judgement, judge
 
-_ONLY_THIS = Assumed("the other rules are met; they were not checked", (), None, ask=False, why="One rule alone was asked about.")
-_ALIKE = Assumed("what is said of a node holds for all nodes", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
+_ONLY_THIS = Assumed("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
+_ALIKE = Assumed("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
 _QUESTIONS = {question.field: question.question for question in IDENTITY if not written_question(question.field)}
 
 
@@ -87,7 +87,7 @@ def _find(clause_id: str, compiled: Sequence[Compiled], reply: Answer, as_of: st
     if clause_id in clauses:
         return clauses[clause_id]
     if reply.passages:
-        raise UsageError(f"the rule `{clause_id}` is not in force on {as_of}, or its vendor was not asked", None, "choose another rule")
+        raise UsageError(f"the rule `{clause_id}` is not in effect on {as_of}, or its vendor was not selected", None, "choose another rule")
     near = nearest(clause_id, clauses)
     raise UsageError(f"unknown rule `{clause_id}`", None, f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
 
@@ -127,7 +127,7 @@ def _answer(outcome: Judged | None, deployment: Deployment, judged: Sequence[Jud
             return Answer(NOT_COVERED, "This rule does not say whether your system is supported")
         return Answer(OPEN, f"To check this rule: {questions[0].text}", questions=questions)
     if not clause.judged:
-        return Answer(OPEN, "This rule applies to your system. It has no condition to check: read what it says")
+        return Answer(OPEN, "This rule applies to your system. It has no condition to check")
     if clause.kind != "requirement":
         return Answer(OPEN, f"Your system {'does not follow' if code == FALSE else 'follows'} this advice; support does not depend on it")
     if code == TRUE:
@@ -138,7 +138,7 @@ def _answer(outcome: Judged | None, deployment: Deployment, judged: Sequence[Jud
         return Answer(SUPPORTED, f"Your system meets this rule through {failure.offer.name}; other rules were not checked")
     finding = problem_of(failure, Looks(deployment))
     answer = Answer(finding.status if failure.stands else OPEN, "", findings=(finding,))
-    return answer._replace(headline=headline(answer, "", as_of))
+    return with_headline(answer, as_of)
 
 
 def _questions(outcome: Judged, deployment: Deployment) -> tuple[Asked, ...]:

@@ -10,7 +10,7 @@ from functools import cached_property
 
 from supportable.answer.coverage import can_answer, fields_required, is_life_cycle
 from supportable.answer.ground import ground_of
-from supportable.answer.headline import headline
+from supportable.answer.headline import with_headline
 from supportable.answer.looks import Memory
 from supportable.answer.make import answer_of
 from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer, Assumed
@@ -56,7 +56,7 @@ class Engine:
 
     def headed(self, answer: Answer) -> Answer:
         """Return a combined answer with a headline."""
-        return answer if answer.headline else answer._replace(headline=headline(answer, answer.read_on, self.question.as_of))
+        return answer if answer.headline else with_headline(answer, self.question.as_of)
 
     @cached_property
     def life_cycles(self) -> dict[str, list[str]]:

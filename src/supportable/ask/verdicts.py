@@ -45,14 +45,12 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
         # Only another vendor may be silent. Its no would have counted.
         own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status in (SUPPORTED, *REFUSED):
-            answer = own._replace(
-                headline=f"{own.headline}. Of the other vendors no document answers: {answer.not_covered[0]}", about=POINT
-            )
+            answer = _with_note(own, f"Not covered by the other vendors' documents: {answer.not_covered[0]}")._replace(about=POINT)
     if (parsed.passed_over or parsed.left_out) and answer.status == SUPPORTED:
         others = joined(
             [f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in parsed.left_out[:3]] or ["some words around the question"]
         )
-        answer = answer._replace(headline=f"{answer.headline}{'' if answer.headline.endswith('?') else '.'} Not judged: {others}")
+        answer = _with_note(answer, f"Not checked: {others}.")
     if parsed.day:
         answer = answer._replace(headline=f"As of {day_in_words(parsed.day)}: {answer.headline}")
     deployment = systems[0].deployment
@@ -99,10 +97,14 @@ def _with_reason(answer: Answer, system: System, engine: Engine) -> Answer:
     if field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *_IDENTITY):
         return answer
     if longest := longest_support(engine.judged(system.deployment), field):
-        return answer._replace(headline=f"{answer.headline} {longest}")
+        return _with_note(answer, longest)
     # Rules wait only once a release is known. The newest comes last: products often do not run on it yet.
     releases = [release for family in system.candidates.get(SYSTEM, ())[:1] for release in family[-2:]]
     tried = (with_fact(system.deployment, SYSTEM, release, source=TRIED) for release in releases)
     rules = (rule_waiting_for(engine.judged(deployment)._replace(answer=answer), field) for deployment in chain([system.deployment], tried))
     rule = next(filter(None, rules), "")
-    return answer._replace(headline=f"{answer.headline} {rule}".rstrip())
+    return _with_note(answer, rule) if rule else answer
+
+
+def _with_note(answer: Answer, note: str) -> Answer:
+    return answer._replace(notes=(*answer.notes, note))

@@ -108,7 +108,7 @@ def _answer(asked: str, beside: str, found: Mapping[str, Judged], *, over: set[s
     ruled_out = [name_of(asked, value) for value, one in found.items() if one.code == FALSE and family_of(value, asked) in families]
     if not listed:
         return Answer(
-            NOT_COVERED, f"No document that is known here lists a release for {beside}", not_covered=(f"What goes with {beside}?",)
+            NOT_COVERED, f"No known document lists a release for {beside}", not_covered=(f"Which releases are supported with {beside}?",)
         )
     notes = {value: "; ".join(filter(None, (editions.get(value), "its support has ended" * (value in over)))) for value in listed}
     names = joined([name_of(asked, value) + (f" ({note})" if note else "") for value, note in notes.items()])

@@ -28,28 +28,28 @@ def arguments(parser: argparse.ArgumentParser) -> None:
         "words",
         metavar="WORDS",
         nargs="*",
-        help='the question, such as "Exchange SE on Windows Server 2025, 4-node DAG on VMware"; without words you are asked',
+        help='the question, such as "Exchange SE on Windows Server 2025, 4-node DAG on VMware"; omit it to answer questions interactively',
     )
-    question_arguments(parser, by_document=False, as_of="the day that is asked about (default: today)")
+    question_arguments(parser, by_document=False, as_of="the date to check for (default: today)")
     parser.add_argument(
-        "--issuer", action="append", default=[], metavar="NAME", help="ask only this issuer, such as microsoft (repeatable)"
+        "--issuer", action="append", default=[], metavar="NAME", help="check only this vendor's rules, such as microsoft (repeatable)"
     )
-    parser.add_argument("--rule", metavar="N", help="check one rule alone: its number in the reply to the same words, or its id")
+    parser.add_argument("--rule", metavar="N", help="check only one rule: its number in the reply to the same question, or its id")
     parser.add_argument(
         "--answer", action="append", default=[], metavar="FIELD=VALUE", help="state a fact that the reply asked for (repeatable)"
     )
-    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"what to print: {', '.join(FORMATS)} (default: text)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
     parser.add_argument(
         "--keep",
         metavar="FILE",
-        help="keep what was understood in FILE, a deployment file (without words: default cluster.yaml, where it also goes on)",
+        help="save the recognised facts as a deployment file; an interactive session resumes from it (default there: cluster.yaml)",
     )
     parser.add_argument(
-        "--full", action=argparse.BooleanOptionalAction, default=settings().full, help="print all that the documents say, rule by rule"
+        "--full", action=argparse.BooleanOptionalAction, default=settings().full, help="print details and sources, rule by rule"
     )
     parser.add_argument("--quiet", action="store_true", help="print one line")
-    parser.add_argument("--accept-assumptions", action="store_true", help="exit with 0 also where the answer rests on what is ordinary")
-    parser.add_argument("--exit-zero", action="store_true", help="exit with 0 whatever the answer")
+    parser.add_argument("--accept-assumptions", action="store_true", help="exit with 0 even if the answer depends on assumptions")
+    parser.add_argument("--exit-zero", action="store_true", help="exit with 0 regardless of the answer")
 
 
 def run(options: argparse.Namespace) -> int:
@@ -61,7 +61,7 @@ def run(options: argparse.Namespace) -> int:
     words, file = " ".join(options.words).strip(), Path(options.keep) if options.keep else None
     if words:
         if file is not None and file.exists():
-            raise UsageError(f"`{file}` is there already", None, f"name another file; `supportable ask --keep {file}` goes on with it")
+            raise UsageError(f"`{file}` already exists", None, f"specify another file, or resume with `supportable ask --keep {file}`")
         judgement = _reply(words, options)
         if file is not None:
             _keep(judgement, file)
@@ -76,7 +76,7 @@ def run(options: argparse.Namespace) -> int:
         if options.rule is not None and options.format == "text":
             print_report(_how_to_answer(judgement, options))
     if file is not None and file.exists():
-        remark(f"\nKept in {file}. To go on: supportable ask --keep {file}")
+        remark(f"\nSaved to {file}. To continue: supportable ask --keep {file}")
     return MET if options.exit_zero else exit_code(checking.stands(judgement, "full", accept_assumptions=options.accept_assumptions))
 
 
@@ -142,7 +142,7 @@ def _keep(judgement: Judgement, file: Path) -> None:
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     """Ask one question after the other, where somebody sits at a terminal; return what it came to, and the file that keeps it."""
     if not (sys.stdin.isatty() and sys.stdout.isatty()):
-        raise UsageError("nothing was asked", None, 'write the question behind it: supportable ask "RHEL 9 HA cluster on VMware"')
+        raise UsageError("no question given", None, 'add the question: supportable ask "RHEL 9 HA cluster on VMware"')
     from supportable.advisor import Advisor
     from supportable.cli.interview import Interview
 
@@ -165,6 +165,6 @@ def _place(named: str | None) -> Path:
     from supportable.cli.interview import free_name
 
     file = Path(named or "cluster.yaml")
-    if named is None and file.exists() and hear(f"{file} is there from before. Go on with it? [yes/no] ").strip().lower() in ("n", "no"):
+    if named is None and file.exists() and hear(f"{file} already exists. Continue with it? [yes/no] ").strip().lower() in ("n", "no"):
         return free_name(file)
     return file

@@ -30,8 +30,7 @@ Given = list[dict[str, Value | None]]
 SHOWN_MAX = 21
 """So many choices are listed; every other name is understood all the same."""
 HOW = (
-    "Answer by number or in your own words. Enter: don't know; `why`: what hangs on it; `back`: take the last answer back; "
-    "`stop`: go on another time."
+    "Answer by number or in your own words. Enter: don't know; `why`: why it matters; `back`: undo the last answer; `stop`: continue later."
 )
 STOP, BACK = ("stop", "quit", "exit", "q"), ("back", "b")
 
@@ -55,7 +54,7 @@ class Dialogue:
             advice = self.advise(self._answers())
             self._keep(advice)
             # The headline of an open answer is its next question, unless something is wrong already.
-            stands = "open" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
+            stands = "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
             self.say("\n".join(filled(printable(f"So far: {stands}"), width, 0, 2)) + "\n")
         return advice
 
@@ -80,7 +79,7 @@ class Dialogue:
                     self.asked.pop()
                 return True
             if said.casefold() == "why":
-                self.say("\n".join(filled(printable(question.why or "It decides whose rules apply."), width, 2, 4)) + "\n")
+                self.say("\n".join(filled(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n")
                 continue
             try:
                 answer = question.read(_chosen(question, said) or None)
@@ -137,7 +136,7 @@ class Interview(Dialogue):
         except SupportableError as error:
             # What cannot be edited in place stays as it is, and no answer is lost.
             self.file, self.before = free_name(self.file), None
-            self.say(f"{error.message}; your answers are kept in {self.file}\n")
+            self.say(f"{error.message}; your answers are saved in {self.file}\n")
             self._keep(advice)
             return
         for one in self.asked:
@@ -161,7 +160,7 @@ def listed(question: NextQuestion, width: int) -> list[str]:
     columns = max(1, (width - 1) // room)
     rows = -(-len(shown) // columns)
     lines = [" " + "".join(f"{one:<{room}}" for one in shown[row::rows]).rstrip() for row in range(rows)]
-    return lines + (["      or any other by its name"] if len(question.choices) > SHOWN_MAX else [])
+    return lines + (["      or type another name"] if len(question.choices) > SHOWN_MAX else [])
 
 
 def _chosen(question: NextQuestion, said: str) -> str:

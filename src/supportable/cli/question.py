@@ -22,17 +22,22 @@ def question_arguments(
     parser: argparse.ArgumentParser,
     *,
     by_document: bool = True,
-    as_of: str = "the day the deployment is judged for (default: today)",
-    known: str = "count only what was published by then (default: today)",
+    as_of: str = "the date to check for (default: today)",
+    known: str = "use only documents published by this date (default: today)",
 ) -> None:
     """Add the arguments that `question_of` reads; `as_of` and `known` are what their help says."""
     if by_document:
         parser.add_argument(
-            "--document", type=named.document, action="append", default=[], metavar="ID", help="judge by this document only (repeatable)"
+            "--document",
+            type=named.document,
+            action="append",
+            default=[],
+            metavar="ID",
+            help="use only this document (repeatable)",
         )
     else:
         parser.set_defaults(document=[])
-    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="judge by this pack too (repeatable)")
+    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also use the policy pack in DIR (repeatable)")
     parser.add_argument("--as-of", metavar="DATE", help=as_of)
     parser.add_argument("--known", metavar="DATE", help=known)
 
@@ -40,7 +45,7 @@ def question_arguments(
 def vocabulary_argument(parser: argparse.ArgumentParser) -> None:
     """Add `--pack` to a command that judges nothing; `packs_of` then makes the pack's products known."""
     parser.add_argument(
-        "--pack", action="append", default=[], metavar="DIR", help="know the products and fields of this pack too (repeatable)"
+        "--pack", action="append", default=[], metavar="DIR", help="also load the products and fields of the pack in DIR (repeatable)"
     )
 
 

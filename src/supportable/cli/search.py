@@ -15,10 +15,10 @@ SCHEMA = "supportable/search/1"
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
     parser.add_argument("words", metavar="WORDS", nargs="*", help="keywords, a question, a whole post, or a document such as KB 810986")
-    question_arguments(parser, by_document=False, as_of="rank the rules in force on this day first (default: today)")
+    question_arguments(parser, by_document=False, as_of="rank the rules in effect on this date first (default: today)")
     parser.add_argument("--issuer", action="append", default=[], metavar="NAME", help="search only this vendor's rules (repeatable)")
     parser.add_argument("--limit", type=int, default=10, metavar="N", help="print at most N rules (default: 10)")
-    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"what to print: {', '.join(FORMATS)} (default: text)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
 
 
 def run(options: argparse.Namespace) -> int:

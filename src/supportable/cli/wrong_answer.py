@@ -17,11 +17,11 @@ from supportable.policy.topics import topics_of
 from supportable.verdict.judge import Judgement, judge
 
 HEAD = """\
-What is wrong with this answer, and where does it stand? Please write it here:
+What is wrong with this answer, and which document says so? Please describe it here:
 
 
 
-What `supportable check` answers for the facts below. Names were replaced; facts that no rule reads were left out.
+This is the answer of `supportable check` for the facts below. Names were replaced; facts that no rule reads were removed.
 """
 
 
@@ -37,10 +37,11 @@ def wrong_answer(judgement: Judgement) -> str:
     spoke = list(dict.fromkeys(spoke))
     lines = [
         *HEAD.split("\n"),
-        f"supportable {version('supportable')}, for {judgement.as_of} by what was published until {judgement.known}",
+        f"supportable {version('supportable')}, for {judgement.as_of} based on documents published up to {judgement.known}",
         f"{answer.status}: {answer.headline}",
+        *answer.details,
         *(f"- {one.clause}: {one.text}" for one in answer.findings),
-        *(f"- no document answers: {one}" for one in answer.not_covered),
+        *(f"- not covered: {one}" for one in answer.not_covered),
         f"Policies: {', '.join(spoke) or 'none'}",
     ]
     disputed = [

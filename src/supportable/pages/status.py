@@ -12,8 +12,8 @@ CONDITIONAL = "supported-if"
 LABELS = {
     "not-supported": "Not supported",
     "limited": "Limited support",
-    "open": "Open",
-    "not-covered": "No document",
+    "open": "More information needed",
+    "not-covered": "Not covered",
     CONDITIONAL: "Supported, with conditions",
     "supported": "Supported",
 }

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.answer.headline import NO_DOCUMENT
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, Problem
 from supportable.evidence.names import issuer_name
 from supportable.verdict.judge import Finding, Judgement
@@ -16,11 +17,11 @@ QUESTION, NOT_COVERED, NO_ANSWER = "supportable.open-question", "supportable.not
 OWN_RULES = {
     QUESTION: "A fact that decides the answer is not known.",
     NOT_COVERED: "No known document answers a question about this deployment.",
-    NO_ANSWER: "What was given is not enough for an answer.",
+    NO_ANSWER: "The input is not enough for an answer.",
 }
 """The rules of alerts that no clause stands behind."""
 
-NO_FACT = "Nothing to judge: no fact was read"
+NO_FACT = "Nothing to check: no facts were found"
 _LEVELS = {NOT_SUPPORTED: "unsupported", LIMITED: "limited"}
 
 
@@ -45,7 +46,7 @@ def alerts_of(judgement: Judgement) -> list[Alert]:
     """Return the alerts of an answer, the worst first."""
     answer = judgement.answer
     if answer is None:
-        return [Alert(NO_ANSWER, f"{NO_FACT}.", ("Name a deployment file, or evidence that `supportable facts` can read.",))]
+        return [Alert(NO_ANSWER, f"{NO_FACT}.", ("Specify a deployment file, or evidence that `supportable facts` can read.",))]
     verdicts = [verdict for verdict in judgement.verdicts if any(problem.issuer == verdict.issuer for problem in answer.findings)]
     findings = {finding.clause.id: finding for verdict in verdicts for finding in verdict.opened_findings}
     alerts = [*(_of_problem(problem, findings.get(problem.clause)) for problem in answer.findings), *_unanswered(answer)]
@@ -70,7 +71,7 @@ def unaccepted(judgement: Judgement, standing: str) -> str:
     if judgement.answer is None or judgement.answer.status != SUPPORTED or standing != "undecided":
         return ""
     assumed = "; ".join(dict.fromkeys(entry.text for entry in judgement.answer.assumed))
-    return f"The answer rests on assumptions: state them as facts, or pass `--accept-assumptions`. Assumed: {assumed}."
+    return f"The answer depends on assumptions: state them as facts, or pass `--accept-assumptions`. Assumed: {assumed}."
 
 
 def _of_problem(problem: Problem, finding: Finding | None) -> Alert:
@@ -87,7 +88,7 @@ def _of_problem(problem: Problem, finding: Finding | None) -> Alert:
 
 def _unanswered(answer: Answer) -> Iterator[Alert]:
     for text in answer.not_covered:
-        yield Alert(NOT_COVERED, f"No document answers this: {text}", ("Ask the vendor.",), about=text)
+        yield Alert(NOT_COVERED, f"{NO_DOCUMENT}: {text}", ("Ask the vendor.",), about=text)
     for question in answer.questions if answer.status == OPEN else ():
         how = (f"To find out: {question.how}",) if question.how else ()
         yield Alert(QUESTION, question.text, how, about=", ".join(question.fields))

@@ -6,13 +6,14 @@ Facts of many nodes with the same value stand together: 64 nodes are one line wi
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.findings import matter_of
 from supportable.answer.parts import Answer
-from supportable.answer.sentences import days_in_words
+from supportable.answer.sentences import day_in_words, days_in_words
 from supportable.evidence.names import issuer_name
 from supportable.evidence.words import collect, shown, slot_name
 from supportable.facts.attestations import Age, ages
@@ -151,6 +152,7 @@ class Text(NamedTuple):
     note: str
 
 
+_ISO_DATE = re.compile(r"(?<![\w/.@-])(\d{4}-(?:0[1-9]|1[0-2])-\d\d)(Z|[+-]\d\d:\d\d)?(?![\w/-])")
 _LEFT_OPEN_MAX = 3
 TELLING_MAX = 2
 """How many facts stand first because they tell whether documents apply."""
@@ -223,7 +225,7 @@ def outline(judgement: Judgement, every_clause: bool = True) -> Report:
         opinions=()
         if judgement.empty
         else tuple(_opinion(verdict, every_clause, every_because, judgement.answer is None) for verdict in involved),
-        not_judged=() if judgement.empty else tuple((printable(what), printable(reason)) for what, reason in not_judged(judgement)),
+        not_judged=() if judgement.empty else tuple((printable(what), printable(_long_dates(why))) for what, why in not_judged(judgement)),
         unread=tuple((printable(one.file), printable(one.reason)) for one in judgement.unread),
         read=tuple((printable(file), printable(reader)) for file, reader in judgement.read),
         waivers=tuple(_waived(one, judgement) for one in judgement.waivers),
@@ -237,22 +239,27 @@ def outline(judgement: Judgement, every_clause: bool = True) -> Report:
 
 
 def _attested(age: Age) -> str:
-    told = (
-        f"{counted(age.days, 'day')} before the day judged for"
-        if age.days >= 0
-        else f"{counted(-age.days, 'day')} after the day judged for"
-    )
-    return f"{age.field} = {age.value} was attested on {age.made_on}, {told}"
+    offset = f"{counted(abs(age.days), 'day')} {'before' if age.days >= 0 else 'after'} the date of the check"
+    return f"{age.field} = {age.value} was attested on {_long_dates(age.made_on)}, {offset}"
+
+
+def _long_dates(text: str) -> str:
+    """Write the ISO dates in a text as the rest of the page does; those inside ids and addresses stay.
+
+    >>> _long_dates("note-2019-10-01 (revision 3, 2019-10-01)")
+    'note-2019-10-01 (revision 3, 1 October 2019)'
+    """
+    return _ISO_DATE.sub(lambda date: day_in_words(date[1]) + (f" (UTC{date[2].strip('Z')})" if date[2] else ""), text)
 
 
 def _waived(standing: WaiverStatus, judgement: Judgement) -> Waived:
     waiver = standing.waiver
-    told = f"{waiver.issuer}, {waiver.reference}, granted {waiver.granted} until {waiver.until}"
+    told = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     told += f", approved by {waiver.approver}: {waiver.reason}"
     state = waiver_needed(standing, judgement.verdicts)
     return Waived(
         clause=printable(waiver.clause),
-        state=printable(state),
+        state=printable(_long_dates(state)),
         counts=standing.counts,
         told=printable(told),
         place=printable(str(waiver.source)),
@@ -280,7 +287,7 @@ def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding
         deciding=_deciding(verdict) if deciding else (),
         open=tuple(_reason(finding, True) for finding in verdict.open),
         recommended=tuple(
-            Recommendation(finding.clause.id, printable(finding.clause.says), advice_state(finding))
+            Recommendation(finding.clause.id, printable(finding.clause.says), _long_dates(advice_state(finding)))
             for finding in verdict.opened_findings
             if finding.clause.kind == "recommendation" and finding.outcome in ("false", "unknown")
         ),
@@ -322,9 +329,9 @@ def _reason(finding: Finding, can_fail: bool) -> Reason:
     says = finding.clause.says
     if finding.outcome == "false" and not finding.error:
         says = matter_of(finding.clause, finding.pack, finding.explainer.deployment)
-    plain = (finding.clause.id, says, leaves, label, quote, place, finding.error)
+    plain = (finding.clause.id, says, leaves, label, quote, _long_dates(place), finding.error)
     facts, speaking_against = (fact_lines(finding.facts), ()) if finding.outcome != "unknown" else ((), against(finding))
-    beside = rows_beside(finding, if_it_applies=bool(speaking_against))
+    beside = tuple(map(_long_dates, rows_beside(finding, if_it_applies=bool(speaking_against))))
     return Reason(facts, gaps(finding.missing), beside, speaking_against, *map(printable, plain))
 
 
@@ -369,7 +376,7 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
 def _parties(verdict: Verdict) -> tuple[Party, ...]:
     by_party: dict[str, list[Said]] = {}
     for party, text, finding in duties(verdict):
-        name = party.replace("-", " ") + (f" ({issuer_name(verdict.issuer)})" if party == "support-provider" else "")
+        name = f"{issuer_name(verdict.issuer)} support" if party == "support-provider" else party.replace("-", " ").capitalize()
         by_party.setdefault(printable(name), []).append(Said(finding.clause.id, printable(text)))
     return tuple(Party(name, tuple(acts)) for name, acts in by_party.items())
 
@@ -394,7 +401,7 @@ def _documents(verdict: Verdict) -> tuple[Text, ...]:
 def _document(document: Document) -> Text:
     confidence = CONFIDENCE_WORDS[document.confidence]
     note = "; ".join(part for part in (confidence, document.note) if part)
-    plain = (document.id, document.title, dated(document), document.retrieved, document.address, note)
+    plain = (document.id, document.title, _long_dates(dated(document)), _long_dates(document.retrieved), document.address, note)
     return Text(*map(printable, plain))
 
 
@@ -403,7 +410,7 @@ def outcome_words(finding: Finding) -> str:
     judged = finding.clause.kind in ("requirement", "recommendation")
     if finding.harmless:
         return "not checked, cannot fail"
-    words = {"true": "met" if judged else "in force", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}
+    words = {"true": "met" if judged else "in effect", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}
     return words[finding.outcome]
 
 
@@ -424,8 +431,8 @@ def deciding_sentence(verdict: Verdict) -> str:
     named = " and ".join([", ".join(clauses[:-1]), clauses[-1]] if len(clauses) > 1 else clauses)
     leave, issuer = "leaves" if len(clauses) == 1 else "leave", printable(issuer_name(verdict.issuer))
     if not count:
-        return f"no fact settles this: {named} {leave} it open; ask {issuer}"
-    settles = "one answer settles it" if count == 1 else f"these {count} answers settle it"
+        return f"no further fact can decide this: {named} {leave} it open; ask {issuer}"
+    settles = "one more fact decides the result" if count == 1 else f"these {count} facts decide the result"
     return f"{settles}, unless {issuer} itself leaves it open ({named}): then ask {issuer}" if clauses else settles
 
 

@@ -69,7 +69,7 @@ def scale(worst: str, best: str) -> Scale:
             ticks=tuple(Tick(word, x, False) for word, x in places.items()),
             from_x=None,
             to_x=None,
-            spoken="no level: the documents say nothing",
+            spoken="no level: no rule applies",
         )
     from_x, to_x = places[worst], places[best]
     spoken = worst if worst == best else f"between {worst} and {best}"

@@ -37,7 +37,7 @@ def render(judgement: Judgement, full: bool = False, standing: str = "") -> str:
         suites = list(_suites_of_answer(judgement, standing or default_standing(judgement)))
     else:
         suites = [_strict_suite(verdict, judgement) for verdict in judgement.verdicts]
-    suites = suites or [_suite("supportable", {}, (), ["no pack was asked", *_not_read(judgement)])]
+    suites = suites or [_suite("supportable", {}, (), ["no policy pack was selected", *_not_read(judgement)])]
     for key in ("tests", "failures", "errors", "skipped"):
         root.set(key, str(sum(int(suite.get(key, "0")) for suite in suites)))
     root.extend(suites)
@@ -54,7 +54,7 @@ def _suites_of_answer(judgement: Judgement, standing: str) -> Iterator[ElementTr
     reasons = [alert.text for alert in alerts] or [unaccepted(judgement, standing)]
     cases = [_case("supportable", "answer", whole, reasons)]
     cases += [_alert_case(alert, standing) for alert in alerts if alert.problem is None]
-    yield _suite("supportable", properties, cases, [headline, *_not_read(of_involved(judgement))])
+    yield _suite("supportable", properties, cases, [headline, *(answer.details if answer else ()), *_not_read(of_involved(judgement))])
     for verdict in judgement.verdicts if answer is not None else ():
         cases = [_alert_case(alert, standing) for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
         if answer is not None and (cases := cases + list(_fine_cases(answer, verdict))):
@@ -122,7 +122,7 @@ def _result(finding: Finding, waiver: Waiver | None) -> Result:
         state = "failed" if finding.outcome == "false" else "not checked"
         return Result("skipped", "waiver", f"{state}, by waiver {waiver.reference} of {waiver.issuer} until {waiver.until}: {clause.says}")
     if finding.error:
-        return Result("error", "clause-error", f"the clause could not be evaluated: {finding.error}")
+        return Result("error", "clause-error", f"the rule could not be evaluated: {finding.error}")
     if finding.outcome == "not-applicable":
         return Result("skipped", "not-applicable", "does not apply")
     if clause.kind == "recommendation":
@@ -134,11 +134,11 @@ def _result(finding: Finding, waiver: Waiver | None) -> Result:
         )
     tier = finding.pack.tier(clause.caps or "")
     if finding.outcome == "false":
-        return Result("failure", tier.level.word, f"failed, leaves {tier.level.word} ({tier.label}): {subject_of(finding)}")
+        return Result("failure", tier.level.word, f"failed, support level {tier.level.word} ({tier.label}): {subject_of(finding)}")
     if finding.harmless:
         return Result("skipped", "unknown", "not known whether it applies, but it cannot fail")
     if finding.outcome == "unknown":
-        return Result("failure", "unknown", f"not checked; if it fails, {tier.level.word} is left ({tier.label}): {clause.says}")
+        return Result("failure", "unknown", f"not checked; if it fails, support level {tier.level.word} ({tier.label}): {clause.says}")
     return _PASSED
 
 
@@ -153,17 +153,17 @@ def _basis(finding: Finding) -> list[str]:
         lines += [f"  {source}" for source in read.fact.sources]
     for read in finding.missing:
         lines.append(f"missing: {named(read)}")
-        lines.append(f"  get it: {collect(read.field)}")
+        lines.append(f"  to find out: {collect(read.field)}")
     return lines
 
 
 def _not_read(judgement: Judgement) -> list[str]:
     lines = [f"not read: {one.file}: {one.reason}" for one in judgement.unread]
-    lines += [f"not judged: {what}: {reason}" for what, reason in not_judged(judgement)]
+    lines += [f"not checked: {what}: {reason}" for what, reason in not_judged(judgement)]
     lines += [
         f"waiver {one.waiver.reference} for {one.waiver.clause}: {waiver_needed(one, judgement.verdicts)}" for one in judgement.waivers
     ]
-    return lines or ["everything that was named was read"]
+    return lines or ["all input files were read"]
 
 
 def _said(tag: str, lines: list[str]) -> ElementTree.Element:

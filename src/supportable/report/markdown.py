@@ -9,10 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator
 
+from supportable.answer.headline import NO_DOCUMENT
 from supportable.answer.parts import VERDICT, Answer
 from supportable.answer.rule_text import STANCES, scope_of, source_of
-from supportable.answer.sentences import day_in_words
 from supportable.answer.silence import silence_in_words
+from supportable.answer.text import validity
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import Piece, counted, pieces, printable
 from supportable.report.content import FactLine, Gap, IssuerReport, Reason, Report, outline
@@ -30,13 +31,13 @@ def render(judgement: Judgement) -> str:
     page = outline(judgement)
     lines = [*_answer(page)]
     for title, body in (
-        ("Why", _by_issuer(page, _why)),
+        ("Reasons", _by_issuer(page, _why)),
         ("Not checked", _by_issuer(page, _open)),
         ("Recommended", _by_issuer(page, _recommended)),
-        ("Who does what", _by_issuer(page, _duties)),
-        ("Good to know", _by_issuer(page, _statements)),
+        ("Responsibilities", _by_issuer(page, _duties)),
+        ("Vendor notes", _by_issuer(page, _statements)),
         ("Waivers", [f"- {code(one.clause)} {prose(one.state)}\n  - {prose(one.told)} ({code(one.place)})" for one in page.waivers]),
-        ("Left out", [f"- {code(what)}: {prose(reason)}" for what, reason in (*page.not_judged, *page.unread)]),
+        ("Skipped", [f"- {code(what)}: {prose(reason)}" for what, reason in (*page.not_judged, *page.unread)]),
         ("Checked", [*_judged(page)]),
     ):
         if body:
@@ -95,9 +96,9 @@ def _answer(page: Report) -> Iterator[str]:
     if page.answer is not None:
         yield from _headed(page.answer)
     if not page.opinions:
-        yield "Nothing to judge: no fact was read." if page.empty else "No rule applies."
+        yield "Nothing to check: no facts were found." if page.empty else "No rule applies."
         return
-    yield "| issuer | answer | the issuer's own words |"
+    yield "| Vendor | Status | Vendor's wording |"
     yield "| --- | --- | --- |"
     for opinion in page.opinions:
         without = f" ({prose(opinion.without_waivers)})" if opinion.without_waivers else ""
@@ -107,10 +108,10 @@ def _answer(page: Report) -> Iterator[str]:
 def _found_rules(answer: Answer) -> Iterator[str]:
     for number, rule in enumerate(answer.passages, 1):
         yield f"{number}. **{STANCES[rule.stance]}:** {prose(printable(rule.text))}"
-        conditions, quotation = rule.conditions and f"Holds {rule.conditions}.", rule.words and f"“{rule.words}”"
+        conditions, quotation = rule.conditions and f"Applies {rule.conditions}.", rule.words and f"“{rule.words}”"
         details = (*rule.rows, conditions, quotation, scope_of(rule), f"{source_of(rule)} {rule.address}")
         yield from (f"   - {prose(printable(detail))}" for detail in details if detail)
-    yield from ("", "The rest of the document:", "") if answer.more_rules else ()
+    yield from ("", "Other rules in the document:", "") if answer.more_rules else ()
     yield from (f"- {prose(printable(rule.text))}" for rule in answer.more_rules)
     yield from ("", "About the system you named:", "") if answer.findings else ("",)
 
@@ -119,6 +120,7 @@ def _headed(answer: Answer) -> Iterator[str]:
     """Yield the answer: the headline, then what is wrong, what is open and what was taken for ordinary."""
     yield f"**{prose(printable(answer.headline))}**"
     yield ""
+    yield from (line for detail in answer.details for line in (prose(printable(detail)), ""))
     yield from _found_rules(answer) if answer.kind != VERDICT or answer.only_rule else ()
     for alike in answer.matters:
         yield f"- {prose(printable(alike[0].text))}" + (f" Unless {prose(alike[0].unless)}." if alike[0].unless else "")
@@ -127,18 +129,18 @@ def _headed(answer: Answer) -> Iterator[str]:
         for one in alike:
             said = f"“{prose(one.words)}” — " if one.words else ""
             yield f"  - {said}{prose(issuer_name(one.issuer))}: {prose(one.document)}"
-    yield from (f"- No document answers this: {prose(one)}" for one in answer.not_covered)
+    yield from (f"- {NO_DOCUMENT}: {prose(one)}" for one in answer.not_covered)
     yield from (f"  - {prose(printable(one))}" for one in silence_in_words(answer))
     yield from (f"- {prose(printable(note.text))}" for note in answer.third_party)
     yield from (f"- {prose(printable(advice.text))}" for advice in answer.advice)
     yield from (f"- {prose(printable(one.text))}" for one in answer.contradictions)
-    yield from (f"- To answer: {prose(one.text)}" for one in answer.questions)
-    yield from (f"- In order: {prose(printable(one.text))}" for one in answer.fine)
+    yield from (f"- Question: {prose(one.text)}" for one in answer.questions)
+    yield from (f"- Passed: {prose(printable(one.text))}" for one in answer.fine)
     ordinary = list(dict.fromkeys(one.text for one in answer.assumed if not one.ask))
     if ordinary:
-        yield f"- Taken for ordinary: {prose('; '.join(ordinary))}."
+        yield f"- Assumptions: {prose('; '.join(ordinary))}."
     if answer.until is not None:
-        yield f"- This holds until {day_in_words(answer.until)}: {prose(printable(answer.ends or ''))}."
+        yield f"- {prose(printable(validity(answer)))}"
     yield ""
 
 
@@ -162,14 +164,14 @@ def _why(opinion: IssuerReport) -> Iterator[str]:
         yield from (f"  - {_fact(line)}" for line in opinion.because)
     for one in opinion.contradictions:
         yield f"- two documents disagree; {code(one.yielding)} says otherwise: {prose(one.yielding_says)}"
-        yield f"  - {code(one.prevailing)} prevails ({prose(one.rule)}): {prose(one.why)}"
+        yield f"  - {code(one.prevailing)} takes precedence ({prose(one.rule)}): {prose(one.why)}"
 
 
 def _basis(reason: Reason) -> Iterator[str]:
     yield f"  - {'“' + prose(reason.quote) + '”' if reason.quote else prose(reason.says)} — {prose(reason.place)}"
     yield from (f"  - {prose(row)}" for row in reason.beside)
     if reason.error:
-        yield f"  - the clause could not be evaluated: {code(reason.error)}"
+        yield f"  - the rule could not be evaluated: {code(reason.error)}"
     yield from (f"  - {_fact(line)}" for line in (*reason.facts, *reason.against))
     yield from (f"  - missing: {_gap(gap)}" for gap in reason.missing)
 
@@ -194,7 +196,7 @@ def _open(opinion: IssuerReport) -> Iterator[str]:
         yield ""
     for number, gap in enumerate(opinion.deciding, 1):
         yield f"{number}. {_gap(gap)}"
-        yield f"   - get it: {prose(gap.collect)}"
+        yield f"   - to find out: {prose(gap.collect)}"
     if opinion.deciding and opinion.open:
         yield ""
     for reason in opinion.open:
@@ -222,11 +224,11 @@ def _judged(page: Report) -> Iterator[str]:
         counts = opinion.tally
         clauses, documents = counted(len(opinion.rows), "rule"), counted(len(opinion.documents), "document")
         yield (
-            f"- {prose(opinion.issuer)}: {clauses} of {documents} checked: {counts.true} met or in force, {counts.false} failed, "
-            f"{counts.unknown} open, {counts.not_applicable} do not apply"
+            f"- {prose(opinion.issuer)}: {clauses} of {documents} checked: {counts.true} met or in effect, {counts.false} failed, "
+            f"{counts.unknown} undecided, {counts.not_applicable} do not apply"
         )
         yield from (
-            f"  - {prose(one.id)}: {prose(one.title)} ({prose(one.date)}; read on {one.retrieved}; {code(one.address)})"
+            f"  - {prose(one.id)}: {prose(one.title)} ({prose(one.date)}; retrieved {one.retrieved}; {code(one.address)})"
             for one in opinion.documents
         )
     yield from (f"- {prose(attested)}" for attested in page.attested)

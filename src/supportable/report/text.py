@@ -26,11 +26,11 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
     paint: Paint = (lambda text, code: f"\x1b[{code}m{text}\x1b[0m") if colour else (lambda text, _code: text)
     lines = [*_answer(page, judgement, width, colour, paint)]
     for title, part in (
-        ("Why", _why),
+        ("Reasons", _why),
         ("Not checked", _open),
         ("Recommended", _recommended),
-        ("Who does what", _duties),
-        ("Good to know", _not_claimed),
+        ("Responsibilities", _duties),
+        ("Vendor notes", _not_claimed),
     ):
         asked = _sure(page) if part in _LATER else _shown(page)
         bodies = [(opinion.issuer, list(part(opinion, width))) for opinion in asked]
@@ -43,7 +43,7 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
         lines += ["", paint("Waivers", "1"), *(line for one in page.waivers for line in _waived(one, width))]
     left_out = [line for what, reason in (*page.not_judged, *page.unread) for line in filled(f"{what}: {reason}", width, 2, 4)]
     if left_out:
-        lines += ["", paint("Left out", "1"), *left_out]
+        lines += ["", paint("Skipped", "1"), *left_out]
     return "\n".join([*lines, "", *_judged(page, width)]) + "\n"
 
 
@@ -68,14 +68,14 @@ def _answer(page: Report, judgement: Judgement, width: int, colour: bool, paint:
     if page.answer is not None:
         yield from answer_text.render(page.answer, judgement.deployment.name, judgement.as_of, width, colour, full=True).splitlines()
         yield ""
-        yield paint("By issuer", "1")
+        yield paint("By vendor", "1")
     else:
         yield from filled(f"{page.deployment}, {page.day}", width, 0, 2)
         yield ""
     if page.empty:
-        yield from filled("NOTHING TO JUDGE: no fact was read", width, 0, 2)
-        advice = "`supportable collect` on a node asks the products that `supportable collect --script list` names"
-        yield from filled(f"{advice}; for others, `supportable init` starts a file to fill in", width, 2, 2)
+        yield from filled("NOTHING TO CHECK: no facts were found", width, 0, 2)
+        advice = "Run `supportable collect` on a node (`supportable collect --script list` shows the products it queries)"
+        yield from filled(f"{advice}. For other products, `supportable init` creates a file to fill in.", width, 2, 2)
         return
     if not page.opinions:
         yield "no rule applies"
@@ -104,7 +104,7 @@ def _why(opinion: IssuerReport, width: int) -> Iterator[str]:
         yield from _facts(opinion.because, width)
     for one in opinion.contradictions:
         yield from filled(f"two documents disagree; {one.yielding} says otherwise: {one.yielding_says}", width, 2, 4)
-        yield from filled(f"{one.prevailing} prevails ({one.rule}): {one.why}", width, 4, 4)
+        yield from filled(f"{one.prevailing} takes precedence ({one.rule}): {one.why}", width, 4, 4)
 
 
 def _left(reason: Reason) -> str:
@@ -119,7 +119,7 @@ def _cited(reason: Reason, width: int) -> Iterator[str]:
     for row in reason.beside:
         yield from filled(row, width, 4, 6)
     if reason.error:
-        yield from filled(f"the clause could not be evaluated: {reason.error}", width, 4, 4)
+        yield from filled(f"the rule could not be evaluated: {reason.error}", width, 4, 4)
 
 
 def _facts(facts: tuple[FactLine, ...], width: int) -> Iterator[str]:
@@ -129,7 +129,7 @@ def _facts(facts: tuple[FactLine, ...], width: int) -> Iterator[str]:
         sources = list(dict.fromkeys(source for place in fact.places for source in place.sources))
         yield from (f"      {source}" for source in sources[:_PLACES_MAX])
         if len(sources) > _PLACES_MAX:
-            yield f"      and {len(sources) - _PLACES_MAX} more places"
+            yield f"      and {len(sources) - _PLACES_MAX} more locations"
 
 
 def _of(items: list[str]) -> str:
@@ -145,7 +145,7 @@ def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
         yield from filled(sentence(opinion.deciding_sentence) + (":" if opinion.deciding else ""), width, 2, 2)
     for gap in opinion.deciding[:facts_max]:
         yield from filled(f"{gap.name}{_of([*gap.items])}", width, 4, 6)
-        yield from filled(f"get it: {gap.collect}", width, 6, 6)
+        yield from filled(f"to find out: {gap.collect}", width, 6, 6)
     if len(opinion.deciding) > facts_max:
         names = [gap.name for gap in opinion.deciding[facts_max:]]
         then = f"less urgent: {', '.join(names)}"
@@ -222,7 +222,7 @@ def _judged(page: Report, width: int) -> Iterator[str]:
         tally = opinion.tally
         yield from filled(
             f"{opinion.issuer}: {counted(sum(tally), 'rule')} of {counted(opinion.documents_judged, 'document')} checked: "
-            f"{tally.true} met or in force, {tally.false} failed, {tally.unknown} open, {tally.not_applicable} do not apply",
+            f"{tally.true} met or in effect, {tally.false} failed, {tally.unknown} undecided, {tally.not_applicable} do not apply",
             width,
             0,
             2,

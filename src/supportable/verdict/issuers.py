@@ -16,6 +16,7 @@ def of_issuers(compiled: Iterable[Compiled], issuers: Sequence[str]) -> list[Com
     unknown = [one for one in issuers if one.casefold() not in names]
     if unknown:
         known = ", ".join(sorted({one.pack.issuer for one in every}))
-        raise UsageError(f"no pack is of `{unknown[0]}`", None, nearest(unknown[0], names) or f"known are {known}")
+        near = nearest(unknown[0], names)
+        raise UsageError(f"unknown vendor `{unknown[0]}`", None, f"did you mean `{near}`?" if near else f"known vendors: {known}")
     wanted = {names[one.casefold()] for one in issuers}
     return [one for one in every if one.pack.issuer in wanted]

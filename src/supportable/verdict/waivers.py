@@ -34,29 +34,29 @@ def status_of(waivers: Iterable[Waiver], packs: Sequence[Pack], deployment: str,
 def _status(waiver: Waiver, found: tuple[Pack, Clause] | None, set_aside: str | None, deployment: str, question: Question) -> WaiverStatus:
     why = _not_counting(waiver, found, deployment, question)
     if found is None and set_aside is not None:
-        why = f"the clause is not judged: {set_aside}"
+        why = f"the rule is not checked: {set_aside}"
     return WaiverStatus(waiver, not why, why)
 
 
 def _not_counting(waiver: Waiver, found: tuple[Pack, Clause] | None, deployment: str, question: Question) -> str:
     if found is None:
-        return "no clause of this name is judged"
+        return "no rule with this id is checked"
     pack, clause = found
     if waiver.issuer != pack.issuer:
-        return f"{waiver.issuer} cannot except anybody from a clause of {pack.issuer}"
+        return f"{waiver.issuer} cannot waive a rule of {pack.issuer}"
     if clause.kind != "requirement":
-        return f"the clause is a {clause.kind}, and lowers no level"
+        return f"the rule is a {clause.kind} and does not affect the support level"
     if waiver.deployments and deployment not in waiver.deployments:
-        return f"it was given for {', '.join(waiver.deployments)}"
+        return f"it was granted for {', '.join(waiver.deployments)}"
     if waiver.granted > min(question.as_of, question.known):
         return f"it was granted on {waiver.granted}"
     if (question.now >= waiver.ending.over_at) if question.now else (question.as_of > waiver.ending.last_day):
-        return f"it ended: {waiver.until}"
+        return f"it expired: {waiver.until}"
     if waiver.leaves and waiver.leaves not in [tier.id for tier in pack.tiers]:
-        return f"`{waiver.leaves}` is no tier of {pack.issuer}: {', '.join(tier.id for tier in pack.tiers)}"
+        return f"`{waiver.leaves}` is not a support tier of {pack.issuer}: {', '.join(tier.id for tier in pack.tiers)}"
     if waiver.clause_digest != clause.digest:
         change = f"it was {waiver.clause_digest}, it is {clause.digest}"
-        return f"the clause has changed since ({change}): ask {pack.issuer} whether the exception stands"
+        return f"the rule has changed since ({change}): ask {pack.issuer} whether the waiver is still valid"
     return ""
 
 

@@ -24,7 +24,7 @@ MAY_NOT_APPLY = "UNDECIDED, and the documents may not apply"
 
 CONFIDENCE_WORDS = {
     "full": "",
-    "part": "read in part",
+    "part": "partly read",
     "excerpt": "known from an excerpt",
     "secondary": "known from a secondary source",
     "code": "known from a vendor's script",
@@ -85,7 +85,7 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
 def _near(one: NearRow) -> str:
     """Say in which cell a row differs; it is near, and not accepted."""
     (asked,) = condition_lines(one.cell)
-    return f"near, not accepted: row {one.row} of the table {one.matrix} asks that {asked}; it is {shown(one.fact)}"
+    return f"closest match: row {one.row} of the table {one.matrix} requires that {asked}; it is {shown(one.fact)}"
 
 
 class Duty(NamedTuple):
@@ -114,7 +114,7 @@ def duties(verdict: Verdict) -> Iterator[Duty]:
         if clause.kind == "duty":
             yield Duty(clause.party, prefix + clause.says, finding)
         elif clause.kind == "responsibility":
-            yield Duty(clause.party, f"answers for {clause.layer}", finding)
+            yield Duty(clause.party, f"is responsible for {clause.layer}", finding)
 
 
 def answer(verdict: Verdict) -> str:
@@ -150,7 +150,7 @@ def standing_in_words(verdict: Verdict) -> str:
         return LEVELS_IN_WORDS[verdict.level.word] + waived
     if not verdict.surely_applies:
         return "not known yet whether its rules apply" + waived
-    return f"can't say yet: {counted(len(verdict.open), 'rule')} to check" + waived
+    return f"undecided: {counted(len(verdict.open), 'rule')} to check" + waived
 
 
 def without_waivers(verdict: Verdict) -> str:
@@ -199,7 +199,7 @@ def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
                     if one not in judged
                 ]
     rows += [
-        (one.source.file, f"`{one.field}` was read, but several machines are named near this file and it does not say which it is about")
+        (one.source.file, f"`{one.field}` was read, but the file does not say which of the machines it describes")
         for one in judgement.deployment.unattributed
     ]
     return list(dict.fromkeys(rows))

@@ -1,0 +1,51 @@
+"""A headline is the status and one reason, with at most one "if" or "unless"; everything else is shown below it.
+
+The scenarios, which include real evidence, and the question files check the same rule on the answers they compute anyway.
+"""
+
+from __future__ import annotations
+
+import html
+
+from headline_rule import headline_faults
+from supportable.advisor import Advisor
+from supportable.answer.headline import with_headline
+from supportable.answer.json import plain_of
+from supportable.answer.parts import Answer, Problem
+from supportable.answer.topics import condition
+
+DAY = "2026-12-18"
+
+
+def supported_if(*conditions: str) -> Answer:
+    return with_headline(Answer("supported", "", ("suse",), assumed=tuple(condition(text, why="") for text in conditions)), DAY)
+
+
+def test_the_headline_names_the_first_condition_and_counts_the_others():
+    answer = supported_if("fencing is on", "the disks are shared", "the nodes are physical")
+
+    assert answer.headline == "Supported by SUSE, if fencing is on (and 2 more conditions)"
+    assert answer.details == ("Further conditions: the disks are shared; the nodes are physical.",)
+
+
+def test_a_pack_sentence_that_brings_a_second_conditional_moves_below_the_headline():
+    allowed = supported_if("the cluster stops if a node fails")
+    problem = Problem("suse", "a.b", "not-supported", "It ends if it is old.", None, "you bought LTSS", "", "", "", ())
+    ended = with_headline(Answer("open", "", findings=(problem,)), DAY)
+
+    assert (allowed.headline, *allowed.details) == ("Supported by SUSE, with conditions", "Conditions: the cluster stops if a node fails.")
+    assert (ended.headline, *ended.details) == (
+        "Not supported, unless you bought LTSS",
+        "It ends if it is old, unless you bought LTSS.",
+    )
+    assert headline_faults(plain_of(allowed)) == headline_faults(plain_of(ended)) == []
+
+
+def test_every_format_shows_the_details():
+    nodes = [{"name": name, "os": "RHEL 9.2"} for name in "ab"]
+    advice = Advisor().check({"cluster": {"service": "pacemaker"}, "nodes": nodes}, as_of=DAY, known=DAY)
+
+    assert len(advice.answer.details) == 2
+    for form in ("text", "json", "markdown", "html", "junit"):
+        report = html.unescape(advice.render(form, width=1000))
+        assert [detail for detail in advice.answer.details if detail not in report] == [], form

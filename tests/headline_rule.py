@@ -1,0 +1,18 @@
+"""The rule for headlines, as a check on the `answer` object of the JSON output."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+
+def headline_faults(answer: Mapping[str, Any]) -> list[str]:
+    """Return how an answer breaks the rule: one "if" or "unless", one condition in the headline, and all others below it."""
+    headline, below = answer["headline"], " ".join(answer.get("details", ()))
+    conditions = answer.get("conditions", ())
+    faults = [f"more than one conditional: {headline}"] if len(re.findall(r"(?i)\b(?:if|unless)\b", headline)) > 1 else []
+    faults += [
+        f"a second condition in the headline: {text}" for text in conditions[1:] if text in headline and text not in conditions[0]
+    ]
+    return faults + [f"a condition is not shown: {text}" for text in conditions if text not in headline and text not in below]
