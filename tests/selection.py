@@ -16,6 +16,8 @@ TOGETHER = {
     "tests/fleet/engines/*": "Spark",
     "tests/trials/test_real_cluster.py": "real clusters",
     "tests/evidence/collectors/test_real_nodes.py": "real clusters",
+    "tests/cli/test_same_bytes.py": "every command",
+    "tests/released/test_interface_of_6a6ff35.py": "every command",
 }
 """Files that one worker runs, because they share a server or a lock. Any other file is a unit of its own."""
 LONGEST = [
@@ -25,7 +27,7 @@ LONGEST = [
     "tests/serve/test_browser.py",
     "tests/ask/test_questions.py",
     "tests/test_examples.py",
-    "tests/cli/test_same_bytes.py",
+    "every command",
     "tests/policy/test_packs.py",
     "tests/test_install.py",
 ]

@@ -11,7 +11,7 @@ import pytest
 
 from supportable.cli import main
 
-LINES = (Path(__file__).parent / "37ef321" / "commands.txt").read_text().splitlines()
+LINES = [line for file in sorted(Path(__file__).parent.glob("*/commands.txt")) for line in file.read_text().splitlines()]
 ARGUMENT = re.compile(
     r"(?P<optional>\[)?((?P<option>-[^\s\]]+)(?: (?P<value>[^\s\]\[-][^\s\]]*))?|(?P<place>[A-Z_|]+))\]?(?P<many>\.\.\.)?(?: |$)"
 )

@@ -5,18 +5,16 @@ from __future__ import annotations
 import json
 import shutil
 import zipfile
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from interface import lost
 from supportable import Known, read_evidence
 from supportable.cli import main
 
 MADE = Path(__file__).parent / "37ef321"
-SENTENCES = {"reason", "record", "why", "why_not", "asks"}
-"""Keys whose texts are for people: they may say the same in other words, but must still say something."""
 OWN = ("--pack", "pack", "--document", "contoso-interoperability", "--as-of", "2026-01-01", "--known", "2026-01-01")
 
 
@@ -45,30 +43,6 @@ def ask(capsys):
 def recorded(name: str) -> Any:
     """Return what the released version answered."""
     return json.loads((MADE / "answers" / f"{name}.json").read_text())
-
-
-def lost(then: Any, now: Any, where: str = "") -> Iterator[str]:
-    """Name everything in an old answer that a new one does not have; what is new is no loss, also between the items of a list."""
-    if isinstance(then, dict) and isinstance(now, dict):
-        for key, value in then.items():
-            if key not in now:
-                yield f"{where}.{key} is not there"
-            elif key in SENTENCES and isinstance(value, str):
-                if bool(value) != bool(now[key]):
-                    yield f"{where}.{key}: {value!r} is {now[key]!r}"
-            else:
-                yield from lost(value, now[key], f"{where}.{key}")
-    elif isinstance(then, list) and isinstance(now, list):
-        left = list(now)
-        for number, value in enumerate(then):
-            found = next((one for one in left if not any(lost(value, one))), None)
-            if found is None:
-                near = next(lost(value, left[0]), "") if left else ""
-                yield f"{where}[{number}] is not there: {value!r} {near}"
-            else:
-                del left[: left.index(found) + 1]
-    elif then != now:
-        yield f"{where}: {then!r} is {now!r}"
 
 
 def check_case(ask, store: str, case: str, name: str = "") -> None:
