@@ -7,8 +7,6 @@ import gc
 import os
 import shutil
 import tempfile
-from collections.abc import Iterator
-from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
@@ -18,8 +16,8 @@ from hypothesis import HealthCheck, settings
 if not os.environ.get("SUPPORTABLE_CACHE"):
     os.environ["SUPPORTABLE_CACHE"] = tempfile.mkdtemp(prefix="supportable-tests-")
     atexit.register(shutil.rmtree, os.environ["SUPPORTABLE_CACHE"], ignore_errors=True)
-# The user's settings and updated packs are no part of a test.
-os.environ["SUPPORTABLE_CONFIG"] = os.environ["SUPPORTABLE_PACKS"] = ""
+# The user's settings, updated packs and database are no part of a test.
+os.environ["SUPPORTABLE_CONFIG"] = os.environ["SUPPORTABLE_PACKS"] = os.environ["SUPPORTABLE_DATABASE"] = ""
 # Nothing multiplies matrices, and the idle threads of that library spin in every process that imports NumPy.
 os.environ["OPENBLAS_NUM_THREADS"] = "1"
 # Tests keep much and leave few cycles: collect garbage as seldom as the command does.
@@ -30,8 +28,7 @@ from shipped import share_packs  # noqa: E402 - after the environment is set
 share_packs()
 
 import command_runs  # noqa: E402 - after the loader is replaced
-from postgresql_server import Server, programs  # noqa: E402
-from prerequisites import require  # noqa: E402
+from postgresql_server import Server, shared_server  # noqa: E402
 
 pytest_plugins = ["selection"]
 
@@ -82,9 +79,6 @@ def process():
 
 
 @pytest.fixture(scope="session")
-def server() -> Iterator[Server]:
+def server() -> Server:
     """A running PostgreSQL server. Where CI runs, there must be one."""
-    found = require(find_spec("psycopg") and programs(), "PostgreSQL is not installed: apt-get install postgresql; pip install '.[server]'")
-    running = Server(found)
-    yield running
-    running.stop()
+    return shared_server()

@@ -6,6 +6,7 @@ environment below a home folder), they are copied beside the data.
 
 from __future__ import annotations
 
+import atexit
 import os
 import shutil
 import signal
@@ -14,9 +15,12 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
+from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
+
+from prerequisites import require
 
 USER, PASSWORD = "keeper", "s3cret/p@ss:word"
 ENCODED = "s3cret%2Fp%40ss%3Aword"
@@ -71,7 +75,7 @@ class Server:
             "listen_addresses": "127.0.0.1",
             "unix_socket_directories": str(self.folder),
             "lc_messages": "C",
-            "max_connections": "40",
+            "max_connections": "100",
         }
         if not self._durable:
             settings["fsync"] = "off"
@@ -99,6 +103,12 @@ class Server:
                 os.kill(child, signal.SIGKILL)
             except ProcessLookupError:
                 pass
+        self._process.wait()
+
+    def shut_down(self) -> None:
+        """Disconnect all clients and stop, as an administrator does; `start` brings the data back."""
+        assert self._process is not None
+        self._process.send_signal(signal.SIGINT)
         self._process.wait()
 
     def stop(self) -> None:
@@ -143,3 +153,12 @@ class Server:
                 shutil.copytree(libraries, self.folder / "programs" / libraries.name)
             return copied / bin_folder.name
         return bin_folder
+
+
+@cache
+def shared_server() -> Server:
+    """Return the server that all tests of this process share. It starts at the first call."""
+    found = require(find_spec("psycopg") and programs(), "PostgreSQL is not installed: apt-get install postgresql; pip install '.[server]'")
+    server = Server(found)
+    atexit.register(server.stop)
+    return server

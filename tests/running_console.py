@@ -1,4 +1,7 @@
-"""A real console in a process of its own, with clients for its pages and its API. Every reply of the API is held against OpenAPI."""
+"""A real console in a process of its own, with clients for its pages and its API. Every reply of the API is held against OpenAPI.
+
+`Console(folder, database=server.new_database())` runs one on PostgreSQL. With TESTS_DATABASE=postgresql all do, unless given `database=""`.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +18,12 @@ import httpx
 from jsonschema import Draft202012Validator
 
 from command_runs import without_pandas
+from postgresql_server import shared_server
 from schema_checks import validator_of
 from supportable.serve.api.openapi import description
 from supportable.serve.kept import keys
 from supportable.serve.kept.database import open_database
+from supportable.serve.kept.folder import LOCAL, Folder
 
 EXAMPLES = Path(__file__).parents[1] / "examples"
 FENCING_OFF = (EXAMPLES / "file-server" / "today.yaml").read_bytes()
@@ -30,7 +35,13 @@ DAY = "2026-12-18"
 _BEGUN = time.monotonic()
 
 
-def serve(folder: Path, *arguments: str, before: str = "", day: str = DAY) -> subprocess.Popen:
+@cache
+def database_for(folder: Path) -> str:
+    """Return the PostgreSQL URL for the console of a folder, the same each time; empty if the tests run on SQLite."""
+    return shared_server().new_database() if os.environ.get("TESTS_DATABASE") == "postgresql" else ""
+
+
+def serve(folder: Path, *arguments: str, before: str = "", day: str = DAY, database: str = "") -> subprocess.Popen:
     """Start the command after noon of a day, or now; `before` is Python that runs first in its process."""
     if day:
         moment = time.mktime(time.strptime(f"{day} 12", "%Y-%m-%d %H")) + time.monotonic() - _BEGUN
@@ -38,7 +49,8 @@ def serve(folder: Path, *arguments: str, before: str = "", day: str = DAY) -> su
     code = f"{before}\nfrom supportable.cli.commands import run; run()"
     command = [sys.executable, "-c", code, "serve", "--port", "0", "--data", str(folder), "--person", "Eva", *arguments]
     with folder.with_suffix(".log").open("a") as log:
-        return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log, text=True, env=without_pandas(os.environ))
+        environment = without_pandas({**os.environ, "SUPPORTABLE_DATABASE": database})
+        return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log, text=True, env=environment)
 
 
 def as_far_as(now: object, then: object) -> object:
@@ -58,10 +70,17 @@ def _validator(schema: str, served_at: str = "") -> Draft202012Validator:
 
 
 class Console:
-    """`api` has a token that may write, `pages` is signed in, `anybody` has neither."""
+    """`api` has a token that may write, `pages` is signed in, `anybody` has neither.
 
-    def __init__(self, folder: Path, *arguments: str, before: str = "", day: str = DAY) -> None:
-        self.folder, self.process, self.answered = folder, serve(folder, *arguments, before=before, day=day), set()
+    `database` is the address for `open_database`, `store` that of the cases, and `data_options` point a `serve` command to the data.
+    """
+
+    def __init__(self, folder: Path, *arguments: str, before: str = "", day: str = DAY, database: str | None = None) -> None:
+        if database is None:
+            database = "" if (folder / "console.sqlite").exists() else database_for(folder)
+        data = Folder(folder, url=database)
+        self.database, self.store, self.data_options = data.database, data.cases_of(LOCAL), ("--data", folder, "--database", database)
+        self.folder, self.process, self.answered = folder, serve(folder, *arguments, before=before, day=day, database=database), set()
         self._has_packs = "--pack" in arguments
         try:
             self._connect()
@@ -87,12 +106,12 @@ class Console:
         return {"authorization": f"Bearer {self.token(may)}"}
 
     def link(self, tenant: str = "local") -> str:
-        with open_database(self.folder / "console.sqlite") as database:
+        with open_database(self.database) as database:
             before = database.rows("SELECT * FROM keys")
             secret = keys.make_link(database, keys.Who(tenant, "Eva"))
             # By the clock of this process the keys of the console's day may be over, and were swept.
             for row in before:
-                database.write("INSERT OR IGNORE INTO keys VALUES (?, ?, ?, ?, ?, ?, ?, ?)", *row)
+                database.write(f"INSERT INTO keys VALUES ({', '.join('?' * len(row))}) ON CONFLICT DO NOTHING", *row)
             database.commit()
         return f"{self.origin}/sign-in?key={secret}"
 

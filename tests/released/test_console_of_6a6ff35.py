@@ -23,8 +23,8 @@ MADE = Path(__file__).parent / "6a6ff35"
 
 def stored(path):
     with open_database(path) as database:
-        tables = ("readings", "fleets", "fleet_files", "handed_out")
-        return [[tuple(row) for row in database.rows(f"SELECT * FROM {name}")] for name in tables]
+        tables = {"readings": "*", "fleets": "*", "fleet_files": "*", "handed_out": "tenant, case_id, at, person, what, digest"}
+        return [[tuple(row) for row in database.rows(f"SELECT {columns} FROM {name}")] for name, columns in tables.items()]
 
 
 def test_the_backup_is_migrated_with_every_row(tmp_path):

@@ -15,7 +15,7 @@ def test_the_backup_is_restored_whole_and_goes_on(command, tmp_path):
     then = json.loads((MADE / "replies.json").read_text())
     events = then.pop("/cases/mail-1")["events"]
 
-    assert "all whole" in command("serve", "restore", MADE / "console.zip", "--data", tmp_path / "data").stdout
+    assert "all intact" in command("serve", "restore", MADE / "console.zip", "--data", tmp_path / "data").stdout
     with Console(tmp_path / "data", day="2026-12-19") as console:
         assert as_far_as({path: console.api.get(path).json() for path in then}, then) == then
         assert console.api.get("/cases/mail-1").json()["events"] == events

@@ -225,14 +225,14 @@ def test_every_kind_of_entry_is_recorded_as_the_command_reads_it(console, comman
         assert f"<h2>{ENTRIES[kind].title}</h2>" in page and ("<p>Before: " in page) == (kind in ("evidence", "fact", "component"))
 
     assert set(entries) == set(ENTRIES)
-    assert command("case", "verify", case, "--store", console.folder / "cases.sqlite").returncode == 0
+    assert command("case", "verify", case, "--store", console.store).returncode == 0
     assert not any(b"Quetzal" in one.read_bytes() for one in console.folder.glob("*.sqlite"))
 
 
 def test_a_case_of_the_command_is_found_whatever_its_name(console, command, tmp_path):
     """A case that the command opened, with a slash and an umlaut in its id, has its page and its packet."""
     (tmp_path / "a.yaml").write_bytes(MENDED)
-    command("case", "open", tmp_path / "a.yaml", "--issue", "x", "--name", "Köln/7 %", "--store", console.folder / "cases.sqlite")
+    command("case", "open", tmp_path / "a.yaml", "--issue", "x", "--name", "Köln/7 %", "--store", console.store)
     path = "/cases/K%C3%B6ln%2F7%20%25"
 
     assert f'href="{path}"' in console.pages.get("/cases?show=all").text and console.pages.get(path).is_success

@@ -39,7 +39,7 @@ def acknowledged(console):
 @pytest.fixture(scope="module")
 def filled(tmp_path_factory):
     """A folder whose console was killed at once after its last reply, and what it had acknowledged."""
-    with Console(tmp_path_factory.mktemp("filled") / "data") as console:
+    with Console(tmp_path_factory.mktemp("filled") / "data", database="") as console:
         console.api.post("/fleets", files={"export": ("a.csv", INVENTORY)}).raise_for_status()
         console.ready("/systems.csv")
         console.enter(console.open_case("mail"), kind="note", text="acknowledged")

@@ -30,14 +30,14 @@ def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_pa
     """The API by example succeeds line by line; a backup of the running console restores to the same answers, without its tokens."""
     program("curl")
     paths = ("/deployments/file-server", "/deployments/file-server/readings", "/cases/file-server-1", "/fleets/inventory")
-    with Console(tmp_path / "supportable", day="") as console:
+    with Console(tmp_path / "supportable", day="", database="") as console:
         script = dict(blocks(PAGE))["bash"].replace("http://127.0.0.1:8910", console.origin)
         environment = {"XDG_DATA_HOME": str(tmp_path), "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
         done = subprocess.run(["bash", "-ec", script], cwd=ROOT, env=environment, capture_output=True, text=True)
         assert done.returncode == 0, done.stdout[-500:] + done.stderr
         for one in commands():
             if one.page == PAGE.name and one.is_example and one.words[1:2] in [("backup",), ("restore",), ("check",)]:
-                assert "1 deployment, 1 fleet and 1 case, all whole" in command(*one.words, cwd=tmp_path, **environment).stdout
+                assert "1 deployment, 1 fleet and 1 case, all intact" in command(*one.words, cwd=tmp_path, **environment).stdout
         before = [console.api.get(path).raise_for_status().json() for path in paths]
         assert console.anybody.get(command("serve", "link", **environment).stdout.strip()).status_code == 303
 
@@ -46,9 +46,10 @@ def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_pa
         assert restored.api.get("/cases", headers=console.api.headers).status_code == 401
 
 
-def test_damage_is_found_and_nothing_is_replaced(console, command, tmp_path):
+def test_damage_is_found_and_nothing_is_replaced(command, tmp_path):
     """A changed reading or entry and a cut backup are each named, and neither backup nor restore writes anything then."""
-    console.open_case("mail")
+    with Console(tmp_path / "data", database="") as console:
+        console.open_case("mail")
     backup, changed = tmp_path / "a.zip", shutil.copytree(console.folder, tmp_path / "changed")
     for name, script in {
         "console": "UPDATE readings SET known = known || ' '",
@@ -60,7 +61,7 @@ def test_damage_is_found_and_nothing_is_replaced(console, command, tmp_path):
     said = command("serve", "backup", backup, "--data", changed).stderr
     assert "deployment `mail` is not as it was saved" in said and "case `mail-1`" in said and not backup.exists()
     command("serve", "backup", backup, "--data", console.folder)
-    assert "has console.sqlite and cases.sqlite already" in command("serve", "restore", backup, "--data", changed).stderr
+    assert "already has console.sqlite and cases.sqlite" in command("serve", "restore", backup, "--data", changed).stderr
     backup.write_bytes(backup.read_bytes()[:-100])
     assert "is damaged" in command("serve", "restore", backup, "--data", tmp_path / "new").stderr
     assert list(tmp_path.glob("new/*.sqlite")) == []
@@ -71,10 +72,10 @@ def test_cases_in_postgresql_are_in_the_backup(server, command, tmp_path):
     store = server.new_database()
     with Console(tmp_path / "data", "--store", store) as console:
         console.enter(console.open_case("mail"), kind="note", text="a").raise_for_status()
-    backup = ("serve", "backup", tmp_path / "a.zip", "--data", console.folder)
+    backup = ("serve", "backup", tmp_path / "a.zip", *console.data_options)
 
     assert "are in PostgreSQL" in command(*backup).stderr
-    assert "1 case, all whole" in command(*backup, "--store", store).stdout
+    assert "1 case, all intact" in command(*backup, "--store", store).stdout
 
 
 def test_a_start_that_cannot_work_says_why(console, process, tmp_path):

@@ -32,10 +32,11 @@ def store(database, systems, *, tenant="local", fleet="f", **basis):
     store_answers(database, Source(tenant, fleet=fleet), made, [one for *_, one in systems], judged, Notes())
 
 
-@pytest.fixture
-def database(tmp_path):
-    upgrade(tmp_path / "console.sqlite")
-    with open_database(tmp_path / "console.sqlite") as opened:
+@pytest.fixture(params=["sqlite", "postgresql"])
+def database(request, tmp_path):
+    address = tmp_path / "console.sqlite" if request.param == "sqlite" else request.getfixturevalue("server").new_database()
+    upgrade(address)
+    with open_database(address) as opened:
         yield opened
 
 
@@ -71,7 +72,12 @@ def test_counts_and_pages_are_those_of_the_systems(database):
     draw, stored = random.Random(39), {}
     kept = {("f", f"{name}{at}") for name in NAMES for at in range(25)}
     for fleet, name in kept:
-        database.write("INSERT INTO deployments VALUES ('local', ?, ?, 0, '', ?)", name, name, system_id(Source("local", fleet), name))
+        database.write(
+            "INSERT INTO deployments (tenant, id, name, number, origin) VALUES ('local', ?, ?, 0, ?)",
+            name,
+            name,
+            system_id(Source("local", fleet), name),
+        )
     for fleet in "fgfgf":
         stored[fleet] = drawn_systems(draw)
         store(database, stored[fleet], fleet=fleet)

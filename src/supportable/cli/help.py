@@ -16,6 +16,7 @@ from supportable.pages.words import filled
 ENVIRONMENT = {
     "SUPPORTABLE_CACHE": "the folder for compiled policies; empty for none (default: the user's cache folder)",
     "SUPPORTABLE_CONFIG": "the file with your settings; empty for none (default: supportable/config.toml in your configuration folder)",
+    "SUPPORTABLE_DATABASE": "the PostgreSQL database of the console (default: SQLite files in its data folder)",
     "SUPPORTABLE_PACKS": "the folder for packs that `policy update` brought; empty for none (default: your data folder)",
     "SUPPORTABLE_PERSON": "who makes the entries of a case (default: your user name)",
     "SUPPORTABLE_STORE": "where cases are kept (default: the user's data folder)",

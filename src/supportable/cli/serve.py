@@ -9,20 +9,23 @@ from collections.abc import Mapping
 from importlib.util import find_spec
 from pathlib import Path
 from threading import Thread
-from typing import TYPE_CHECKING
 
 from supportable.cli.question import packs_of
-from supportable.cli.settings import settings
+from supportable.cli.serve_data import (
+    absolute_path,
+    data_arguments,
+    data_commands,
+    folder_of,
+    folder_options,
+    repeated_options,
+    store_arguments,
+)
 from supportable.cli.terminal import MET, Command, one_of, print_report, remark
 from supportable.errors import SupportableError, UsageError
 from supportable.pages.words import counted
 from supportable.serve.kept import keys
 from supportable.serve.kept.database import open_database
 from supportable.serve.kept.folder import LOCAL, Folder
-from supportable.serve.kept.schema import STEPS
-
-if TYPE_CHECKING:
-    from supportable.serve.kept.backup import Contents
 
 PORT = 8910
 _LOOPBACK = {"127.0.0.1": "127.0.0.1", "localhost": "127.0.0.1", "::1": "::1"}
@@ -35,27 +38,14 @@ def commands() -> Mapping[str, Command]:
         "start": Command("start the console on this machine; `supportable serve` alone does the same", _start_arguments, _start),
         "link": Command("print a new link that signs in once", _person_arguments, _link),
         "token": Command("print a new token for the API", _token_arguments, _token),
-        "backup": Command("write all data into one checked file, also while the console runs", _backup_arguments, _backup),
-        "restore": Command("check a backup, and put it into a folder without data", _restore_arguments, _restore),
-        "check": Command("check the data, and say whether the next start upgrades it", _store_arguments, _check),
+        **data_commands(),
         "site": Command("write the pages of the policies as a static site", _site_arguments, _site),
         "unit": Command("print a systemd unit that runs the console for your user", _unit_arguments, _unit, machine=True),
     }
 
 
-def _data_argument(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--data", metavar="FOLDER", help="where the console keeps its data (default: your data folder)")
-    parser.set_defaults(store=None)
-
-
-def _store_arguments(parser: argparse.ArgumentParser) -> None:
-    _data_argument(parser)
-    text = "where cases are kept: a file, or postgresql://... (default: where `supportable case` keeps them; with --data, in that folder)"
-    parser.add_argument("--store", metavar="PLACE", help=text)
-
-
 def _person_arguments(parser: argparse.ArgumentParser) -> None:
-    _data_argument(parser)
+    data_arguments(parser)
     _person_argument(parser)
 
 
@@ -68,7 +58,7 @@ def _pack_argument(parser: argparse.ArgumentParser) -> None:
 
 
 def _unit_arguments(parser: argparse.ArgumentParser) -> None:
-    _store_arguments(parser)
+    store_arguments(parser)
     _pack_argument(parser)
     parser.add_argument("--port", metavar="N", type=int, default=PORT, help=f"the port; 0 for any that is free (default: {PORT})")
 
@@ -80,21 +70,6 @@ def _start_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--in-container", action="store_true", help="listen on the container's address; publish it on 127.0.0.1 only")
     parser.add_argument("--no-browser", action="store_true", help="print the link, and do not open it")
     parser.add_argument("--no-link", action="store_true", help="print no link, as for a service whose output is logged")
-
-
-def _folder(options: argparse.Namespace, *, as_it_ran: bool = False) -> Folder:
-    """Return the data folder; `as_it_ran` takes the cases from where the console last had them, so that no backup misses them."""
-    from supportable.case.stores.places import default_store
-    from supportable.serve.kept.backup import with_its_store
-
-    usual = Path(default_store({**os.environ, "SUPPORTABLE_STORE": ""})).parent
-    store = options.store or ("" if options.data else os.environ.get("SUPPORTABLE_STORE", settings().store))
-    folder = Folder(_whole(options.data or usual), store if not store or "://" in store else str(_whole(store)))
-    return with_its_store(folder) if as_it_ran and not options.store else folder
-
-
-def _whole(path: Path | str) -> Path:
-    return Path(os.path.expanduser(path)).absolute()  # noqa: PTH111 - unlike `Path.expanduser` it does not raise for an unknown user
 
 
 def _who(options: argparse.Namespace) -> keys.Who:
@@ -128,8 +103,8 @@ def _start(options: argparse.Namespace) -> int:
     from supportable.policy.question import Question
     from supportable.serve.server import run_server
 
-    folder, cache = _folder(options), cache_folder(os.environ)
-    question = Question(packs=tuple(map(_whole, packs_of(options))), cache=cache and _whole(cache))
+    folder, cache = folder_of(options), cache_folder(os.environ)
+    question = Question(packs=tuple(map(absolute_path, packs_of(options))), cache=cache and absolute_path(cache))
     host = "0.0.0.0" if options.in_container else _LOOPBACK[options.host]  # noqa: S104 - asked for by the switch
     run_server(folder, question, host=host, port=_port(options), say=remark, ready=lambda: _greet(options, folder))
     return MET
@@ -137,7 +112,7 @@ def _start(options: argparse.Namespace) -> int:
 
 def _greet(options: argparse.Namespace, folder: Folder) -> None:
     where = "on every address of this container" if options.in_container else "on this machine only"
-    print_report(f"The console runs {where}, with its data in {folder.path}. Ctrl-C stops it.\n")
+    print_report(f"The console runs {where}, with its data in {folder.shown}. Ctrl-C stops it.\n")
     if not options.no_link:
         link = _new_link(options, folder)
         print_report(f"Sign in with this link; it works once, within an hour:\n\n  {link}\n\n")
@@ -147,7 +122,7 @@ def _greet(options: argparse.Namespace, folder: Folder) -> None:
             import webbrowser
 
             Thread(target=webbrowser.open, args=(link,), daemon=True).start()
-    print_report(f"A new link: supportable serve link{f' --data {options.data}' if options.data else ''}\n")
+    print_report(f"A new link: supportable serve link{repeated_options(options)}\n")
     sys.stdout.flush()
 
 
@@ -161,7 +136,7 @@ def _new_link(options: argparse.Namespace, folder: Folder) -> str:
 def _link(options: argparse.Namespace) -> int:
     from supportable.serve.kept.backup import require_console
 
-    require_console(folder := _folder(options))
+    require_console(folder := folder_of(options))
     print_report(f"{_new_link(options, folder)}\n")
     return MET
 
@@ -178,54 +153,11 @@ def _token(options: argparse.Namespace) -> int:
     from supportable.serve.kept.backup import require_console
 
     one_of(options.may, tuple(keys.RIGHTS), "right")
-    require_console(folder := _folder(options))
+    require_console(folder := folder_of(options))
     with open_database(folder.database) as database:
         token = keys.make_token(database, _who(options)._replace(may=options.may), name=options.name, days=options.days)
         database.commit()
     print_report(f"{token}\n")
-    return MET
-
-
-def _counts(found: Contents) -> str:
-    return f"{counted(found.deployments, 'deployment')}, {counted(found.fleets, 'fleet')} and {counted(found.cases, 'case')}, all whole"
-
-
-def _backup_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("file", metavar="FILE", help="the zip to write")
-    parser.add_argument("--force", action="store_true", help="replace a file that is there")
-    _store_arguments(parser)
-
-
-def _backup(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import save_backup
-
-    print_report(f"{options.file}: {_counts(save_backup(_folder(options, as_it_ran=True), Path(options.file), replace=options.force))}\n")
-    return MET
-
-
-def _restore_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("file", metavar="FILE", help="a file that `supportable serve backup` wrote")
-    parser.add_argument("--check", action="store_true", help="only check it")
-    _data_argument(parser)
-
-
-def _restore(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import check_backup, restore_backup
-
-    if options.check:
-        print_report(f"{options.file}: {_counts(check_backup(Path(options.file)))}; nothing was restored\n")
-    else:
-        folder = _folder(options)
-        print_report(f"{folder.path}: {_counts(restore_backup(Path(options.file), folder))}. Tokens are in no backup: make them anew.\n")
-    return MET
-
-
-def _check(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import check_folder
-
-    found = check_folder(folder := _folder(options, as_it_ran=True))
-    ahead = "No upgrade is needed" if found.schema == len(STEPS) else f"The next start copies it, then upgrades it to schema {len(STEPS)}"
-    print_report(f"{folder.path}: {_counts(found)}. {ahead}.\n")
     return MET
 
 
@@ -260,9 +192,6 @@ def _site(options: argparse.Namespace) -> int:
 def _unit(options: argparse.Namespace) -> int:
     from supportable.serve.unit import unit_for
 
-    folder = _folder(options)
-    command = [sys.executable, "-m", "supportable", "serve", "--no-link", f"--port={_port(options)}", f"--data={folder.path}"]
-    print_report(
-        unit_for([*command, *([f"--store={folder.store}"] if folder.store else []), *(f"--pack={_whole(one)}" for one in options.pack)])
-    )
+    command = [sys.executable, "-m", "supportable", "serve", "--no-link", f"--port={_port(options)}", *folder_options(folder_of(options))]
+    print_report(unit_for([*command, *(f"--pack={absolute_path(pack)}" for pack in options.pack)]))
     return MET

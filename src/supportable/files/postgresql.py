@@ -1,14 +1,23 @@
-"""URLs of PostgreSQL servers: what they say, and how a server is named in messages without a secret."""
+"""PostgreSQL URLs and connection settings, and how messages name a server without revealing a secret.
+
+No message repeats what libpq says about a URL: a password that is not percent-encoded ends up in what libpq takes for the host.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Any
+from urllib.parse import unquote
 
-from supportable.errors import UsageError
+from supportable.errors import StoreError, UsageError
+
+if TYPE_CHECKING:
+    from psycopg import Connection
 
 URL_FORM = "postgresql://USER@HOST:PORT/DATABASE"
+SCHEMES = ("postgresql://", "postgres://")
+_SECRETS = ("password", "sslpassword")
 
 
 def parameters_of_url(url: str, what: str) -> dict[str, Any]:
@@ -38,10 +47,50 @@ def server_shown(parameters: Mapping[str, Any]) -> str:
     return f"postgresql://{host}{port}/{parameters.get('dbname') or ''}"
 
 
+def url_shown(url: str, what: str) -> str:
+    """Name the server of a URL for messages."""
+    return server_shown(parameters_of_url(url, what))
+
+
+def without_password(address: str) -> str:
+    """Return a URL without its passwords, and a path as it is.
+
+    >>> without_password("postgresql://eva:secret@db/console?sslmode=require&password=secret")
+    'postgresql://eva@db/console?sslmode=require'
+    """
+    if not address.startswith(SCHEMES):
+        return address
+    scheme, _, rest = address.partition("://")
+    user, at, rest = rest.rpartition("@")
+    server, _, query = rest.partition("?")
+    query = "&".join(pair for pair in query.split("&") if unquote(pair.partition("=")[0]) not in _SECRETS)
+    return f"{scheme}://{user.partition(':')[0]}{at}{server}{'?' if query else ''}{query}"
+
+
+def connection_arguments(parameters: Mapping[str, Any], timeout_s: float) -> dict[str, Any]:
+    """Return the arguments of `psycopg.connect`, with limits on waiting for a silent server unless the URL sets its own."""
+    limits = {"connect_timeout": max(2, round(timeout_s)), "keepalives_idle": 30, "tcp_user_timeout": 60_000}
+    return {**limits, "application_name": "supportable", **parameters, "client_encoding": "UTF8", "autocommit": True}
+
+
+def configure_session(connection: Connection[Any], busy_s: float, settings: Mapping[str, str] | None = None) -> None:
+    """Limit waiting for locks, make commits durable, and apply further settings; refuse a database that is not in UTF-8."""
+    info = connection.info
+    if (encoding := info.parameter_status("server_encoding")) != "UTF8":
+        shown = server_shown({"host": info.host, "port": info.port, "dbname": info.dbname})
+        connection.close()
+        raise StoreError(f"{shown}: the database has the encoding {encoding}, but UTF8 is needed", hint="create one with ENCODING 'UTF8'")
+    values = {"lock_timeout": f"{busy_s * 1000:.0f}ms", **(settings or {})}
+    # With synchronous_commit off, the server acknowledges what is not on its disk yet.
+    durable = "set_config('synchronous_commit', coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on'), false)"
+    query = f"SELECT {durable}{', set_config(%s, %s, false)' * len(values)}"
+    connection.execute(query.encode(), [part for pair in values.items() for part in pair])
+
+
 def reason_told(said: str, parameters: Mapping[str, Any]) -> str:
     """Take the reason from what libpq says of a connection; nothing where it repeats a secret."""
     lines = [line.strip() for line in said.splitlines() if line.strip() and not line.strip().startswith("Is the server running")]
     reason = re.sub(r"^.*failed: |^- ", "", lines[-1]) if lines else ""
     reason = re.sub(r"^FATAL: +", "", reason)
-    secrets = [str(parameters[name]) for name in ("password", "sslpassword") if parameters.get(name)]
+    secrets = [str(parameters[name]) for name in _SECRETS if parameters.get(name)]
     return f": {reason}" if reason and not any(secret in reason for secret in secrets) else ""

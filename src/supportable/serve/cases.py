@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 from hashlib import sha256
-from sqlite3 import Row
 
 from starlette.responses import Response
 
@@ -24,6 +23,8 @@ from supportable.evidence.read import Reading
 from supportable.files.archive import archive
 from supportable.serve import clock, components, deployments, entries, learning, nodes
 from supportable.serve.asking import AS_OF
+from supportable.serve.kept import replies
+from supportable.serve.kept.database import Row
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
 from supportable.serve.web.calls import MB, Call, download
 from supportable.serve.web.inputs import Input, worded
@@ -107,7 +108,7 @@ def consequences(call: Call, case: CaseFile) -> list[str]:
     if case.log[-1].kind == "tried":
         tried = case.log[-1].body["environment"]["name"]
         return [line for one, decision in casework.decisions(case) if one.name == tried for line in words.decided(one, decision)]
-    return call.console.notices.get(receipt_of(case), list)
+    return replies.notice_of(call.database, call.who.tenant, case.id, receipt=receipt_of(case))
 
 
 def open_case(call: Call) -> CaseFile:
@@ -151,6 +152,7 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
     with call.cases() as store, call.at_most_once():
         if kind == "forget":
             removal, found = forgetting.forget(case.log, ())
+            replies.save_notice(call.database, call.who.tenant, case.id, receipt="", lines=())
             return casework.forget(store, case, Forget(found=found, why=call["text"], by=by, when=at), at, removal, Beside(call.who.person))
         if reading is None:
             return _kept(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
@@ -159,9 +161,8 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
             case, compared = evidence.judge_again(
                 store, case, reading, at=at, when=when, by=by, today=today, beside=beside, contents=contents
             )
-            call.console.notices.get(
-                receipt_of(case), lambda: [one.strip() for one in brief.changed(compared, case.opening["issuer"], 10_000)]
-            )
+            lines = [line.strip() for line in brief.changed(compared, case.opening["issuer"], 10_000)]
+            replies.save_notice(call.database, call.who.tenant, case.id, receipt=receipt_of(case), lines=lines)
             return case.about(components.new_component(call.given).id) if kind == "component" else case
         commands, kept = _trial(call, store, case=case, reading=reading, when=when)
         return casework.add_all(store, case, commands, at, {**kept, **contents}, beside)
@@ -217,13 +218,15 @@ def export(call: Call) -> Response:
 
 def _handed_out(call: Call, data: bytes, *, what: str, name: str) -> Response:
     values = (call.who.tenant, call.part("case"), clock.now(), call.who.person, what, sha256(data).hexdigest())
-    call.database.write("INSERT INTO handed_out VALUES (?, ?, ?, ?, ?, ?)", *values)
+    insert = """INSERT INTO handed_out (tenant, case_id, at, person, what, digest, ordinal)
+        SELECT ?, ?, ?, ?, ?, ?, coalesce(max(ordinal), 0) + 1 FROM handed_out WHERE tenant = ? AND case_id = ?"""
+    call.database.write(insert, *values, *values[:2])
     return download(data, name)
 
 
 def handed_out(call: Call) -> Sequence[Row]:
     """Return the log of packets and exports of the case of the address, the newest first."""
-    query = "SELECT at, person, what, digest FROM handed_out WHERE tenant = ? AND case_id = ? ORDER BY rowid DESC"
+    query = "SELECT at, person, what, digest FROM handed_out WHERE tenant = ? AND case_id = ? ORDER BY ordinal DESC"
     return call.database.rows(query, call.who.tenant, call.part("case"))
 
 

@@ -41,8 +41,6 @@ class Console:
         self.renewal = Renewal(folder, self.advisor, self.question)
         self.standings: Recent[Any] = Recent(STATUSES_CACHED)
         self.loaded_cases: Recent[Any] = Recent(8)
-        self.notices: Recent[list[str]] = Recent(100)
-        """What new evidence changed in a case, for the page that its writer sees next."""
         self._reports: Recent[tuple[Future[Report], Progress]] = Recent(REPORTS_KEPT)
         self._waiters = BoundedSemaphore(_WAITERS)
 

@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from functools import partial
 from hashlib import sha256
 from itertools import chain, count, takewhile
-from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.advisor import Advice
@@ -26,6 +25,7 @@ from supportable.serve.correcting import corrected
 from supportable.serve.identity import name_for
 from supportable.serve.kept import sources
 from supportable.serve.kept.answers import count_kept
+from supportable.serve.kept.database import Row
 from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
 from supportable.serve.kept.summaries import with_end_of_answer
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
@@ -125,7 +125,9 @@ def keep_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = 
         name = next(one for one in chain([stem], (f"{stem} {number}" for number in count(2))) if one not in taken)
     new = Kept(id=call.database.free_id("deployments", call.who.tenant, name=name), name=name, number=0, digest="", known=known)
     _check_name(call, new)
-    call.database.write("INSERT INTO deployments VALUES (?, ?, ?, 0, ?, ?)", call.who.tenant, new.id, name, owner, origin)
+    insert = """INSERT INTO deployments (tenant, id, name, number, owner, origin, ordinal)
+        SELECT ?, ?, ?, 0, ?, ?, coalesce(max(ordinal), 0) + 1 FROM deployments"""
+    call.database.write(insert, call.who.tenant, new.id, name, owner, origin)
     if origin:
         count_kept(call.database, call.who.tenant)
     return save(call, new, how=how)

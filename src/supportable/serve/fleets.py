@@ -6,12 +6,12 @@ import json
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import PurePath
-from sqlite3 import Row
 from typing import Any, NamedTuple
 
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.serve import clock
+from supportable.serve.kept.database import Row
 from supportable.serve.kept.sources import KeptFleet, Source
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.web.calls import MB, Call
@@ -62,7 +62,7 @@ def load(call: Call, fleet: str = "") -> Fleet:
     key = (call.who.tenant, fleet or call.part("fleet"))
     files = {
         row[0]: (row[1], row[2])
-        for row in call.database.rows("SELECT role, name, digest FROM fleet_files WHERE tenant = ? AND fleet = ?", *key)
+        for row in call.database.rows("SELECT role, name, digest FROM fleet_files WHERE tenant = ? AND fleet = ? ORDER BY role", *key)
     }
     row = call.database.row("SELECT * FROM fleets WHERE tenant = ? AND id = ?", *key)
     if row is None:
@@ -111,7 +111,7 @@ def _changed(call: Call, fleet: str, *, mapping: str) -> Fleet:
         if (upload := call.given.get(role)) is not None:
             key = (call.who.tenant, fleet, role)
             call.database.write("DELETE FROM fleet_files WHERE tenant = ? AND fleet = ? AND role = ?", *key)
-            insert = "INSERT INTO fleet_files VALUES (?, ?, ?, ?, ?, zeroblob(?))"
+            insert = "INSERT INTO fleet_files VALUES (?, ?, ?, ?, ?, ?)"
             call.database.write_file(insert, *key, upload.path.name, upload.digest, file=upload.path, into=("fleet_files", "data"))
     found = load(call, fleet)
     if len({name.casefold() for name, _ in found.files.values()}) < len(found.files):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import shutil
 import signal
 import socket
 import tempfile
@@ -11,31 +10,23 @@ from collections.abc import Callable
 
 import uvicorn
 
-from supportable.case.stores.places import open_store
 from supportable.errors import SupportableError
 from supportable.policy.question import Question
 from supportable.serve.application import application
 from supportable.serve.console import Console
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.folder import LOCAL, ON_A_SERVER, Folder, held
+from supportable.serve.kept.database import open_database
+from supportable.serve.kept.folder import Folder, held
+from supportable.serve.kept.serving import serving
 
 CONNECTIONS_MAX = 500
 
 
 def run_server(folder: Folder, question: Question, *, host: str, port: int, say: Callable[[str], None], ready: Callable[[], None]) -> None:
     """Upgrade the data, listen, call `ready`, and answer until SIGINT or SIGTERM."""
-    with held(folder), _listening(host, port) as listener:
-        # A store that cannot be used stops the start, not the first case.
-        open_store(folder.cases_of(LOCAL)).close()
-        if (before := upgrade(folder.database)) is not None:
-            say(f"The data was upgraded. What it was before is in {before}.")
+    with held(folder), _listening(host, port) as listener, serving(folder, say):
         with open_database(folder.database) as database:
-            origin = f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}"
-            store = ON_A_SERVER if "://" in folder.store else folder.store
-            database.write("INSERT OR REPLACE INTO settings VALUES ('origin', ?), ('store', ?)", origin, store)
+            database.set_setting("origin", f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}")
             database.commit()
-        shutil.rmtree(folder.scratch, ignore_errors=True)
-        folder.scratch.mkdir(mode=0o700)
         # Uploads are spooled to the disk of the data, not to a folder that may be memory.
         tempfile.tempdir = str(folder.scratch)
         console = Console(folder, question)

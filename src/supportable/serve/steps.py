@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import islice
-from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve import deployments, learning
@@ -13,6 +12,7 @@ from supportable.serve.changes import Change, changes_between, is_same, reverted
 from supportable.serve.deployments import Kept
 from supportable.serve.identity import cluster_name, node_names, why_alike
 from supportable.serve.kept import sources
+from supportable.serve.kept.database import Row
 from supportable.serve.kept.known import Knowledge
 from supportable.serve.refusals import Refusal
 from supportable.serve.waivers import with_waiver
@@ -88,10 +88,12 @@ def matches(call: Call, kept: Kept) -> list[Match]:
     if kept.number > 1 or not names:
         return []
     # The text of the readings narrows them down, so that few are parsed; those with most of the names come first.
-    query = f"""SELECT id, {" + ".join(["(known LIKE ?)"] * len(names))} AS shared FROM deployments AS d
-        JOIN readings AS r ON (r.tenant, r.deployment, r.number) = (d.tenant, d.id, d.number)
-        WHERE d.tenant = ? AND d.rowid < (SELECT rowid FROM deployments WHERE tenant = d.tenant AND id = ?) AND shared
-        ORDER BY shared DESC, d.rowid LIMIT ?"""  # noqa: S608 - only placeholders are joined
+    shared = " + ".join(["CAST(lower(r.known) LIKE lower(?) AS INTEGER)"] * len(names))
+    query = f"""SELECT id FROM (
+            SELECT d.id, d.ordinal, {shared} AS shared FROM deployments AS d
+            JOIN readings AS r ON (r.tenant, r.deployment, r.number) = (d.tenant, d.id, d.number)
+            WHERE d.tenant = ? AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
+        ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
     rows = call.database.rows(query, *(f'%"{name}%' for name in names), call.who.tenant, kept.id, _CANDIDATES)
     others = (deployments.load(call, row["id"]) for row in rows)
     return [Match(other.id, other.name, why) for other in others if (why := why_alike(deployment, other.known.reading.deployment))][:3]

@@ -198,7 +198,7 @@ def test_tables_that_are_not_as_they_were_are_told(server, opened):
 
 def test_a_database_that_cannot_hold_every_character_is_refused(server):
     """Cases need UTF-8; a database that would lose characters is refused before anything is kept."""
-    assert "has the encoding LATIN1, cases need UTF8" in shown(server.new_database("LATIN1"))
+    assert "has the encoding LATIN1, but UTF8 is needed" in shown(server.new_database("LATIN1"))
 
 
 def test_a_server_that_acknowledges_too_early_is_told_not_to(server, opened):

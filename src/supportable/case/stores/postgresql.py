@@ -30,10 +30,14 @@ from supportable.case.stores.store import (
     unknown_case,
 )
 from supportable.errors import CaseConflict, StoreError
-from supportable.files.postgresql import URL_FORM, parameters_of_url, reason_told, server_shown
+from supportable.files.postgresql import URL_FORM, configure_session, connection_arguments, parameters_of_url, reason_told, server_shown
 
 if TYPE_CHECKING:
     from psycopg import Connection
+
+    from supportable.files.postgresql_pool import Pool
+
+SCHEMA = "supportable"
 
 _TABLES = """
 CREATE TABLE supportable.store (version integer NOT NULL);
@@ -119,7 +123,7 @@ _DAMAGED = ("XX", "42", "22")
 class PostgresqlStore:
     """A store in the schema `supportable` of a database, which the first write makes; until then it is an empty store."""
 
-    def __init__(self, url: str, busy_s: float = BUSY_S) -> None:
+    def __init__(self, url: str, busy_s: float = BUSY_S, pool: Pool | None = None) -> None:
         try:
             import psycopg
         except ImportError:
@@ -129,11 +133,13 @@ class PostgresqlStore:
         self._psycopg = psycopg
         self._parameters = parameters_of_url(url, "the store")
         self._where = server_shown(self._parameters)
-        self._busy_s = busy_s
+        self._busy_s, self._pool = busy_s, pool
         self._open: Connection[Any] | None = None
+        if pool is not None:
+            return
         try:
             with self._explain_errors():
-                self._version(self._connection())
+                _schema_version(self._connection(), self._where)
         except StoreError:
             self.close()
             raise
@@ -161,7 +167,7 @@ class PostgresqlStore:
             self._head(connection, case)
             # A store of before has no texts beside its events until it is written to.
             beside = "salt, texts FROM supportable.events LEFT JOIN supportable.texts USING (case_id, number)"
-            if self._version(connection) == 1:
+            if _schema_version(connection, self._where) == 1:
                 beside = "NULL, NULL FROM supportable.events"
             asked = f"SELECT case_id, number, at, kind, body, previous, digest, {beside} WHERE case_id = %s ORDER BY number"
             rows = connection.execute(asked.encode(), (case,)).fetchall()
@@ -207,6 +213,12 @@ class PostgresqlStore:
         """Give the connection back."""
         if self._open is not None:
             self._open.close()
+            self._give_back()
+            self._open = None
+
+    def _give_back(self) -> None:
+        if self._pool is not None and self._open is not None:
+            self._pool.give_back(self._open)
             self._open = None
 
     def _head(self, connection: Any, case: str) -> tuple[int, str]:
@@ -226,16 +238,16 @@ class PostgresqlStore:
     def _reading(self) -> Iterator[Any]:
         """Give a connection inside one transaction, so that what is read belongs together; `None` while there is no store."""
         with self._explain_errors(), self._transaction(_READING) as connection:
-            yield connection if self._version(connection) else None
+            yield connection if _schema_version(connection, self._where) else None
 
     @contextmanager
     def _writing(self) -> Iterator[Connection[Any]]:
         """Give a connection inside one transaction, which is kept when the block ends well."""
         with self._explain_errors():
-            if self._version(self._connection()) < len(MIGRATIONS):
+            if _schema_version(self._connection(), self._where) < len(MIGRATIONS):
                 self._migrate(self._connection())
             with self._transaction(_WRITING) as connection:
-                self._version(connection)
+                _schema_version(connection, self._where)
                 yield connection
 
     def _migrate(self, connection: Connection[Any]) -> None:
@@ -247,16 +259,10 @@ class PostgresqlStore:
         try:
             connection.execute("SELECT pg_advisory_lock(%s)", (_EVERY_WRITER_HERE,))
             with self._transaction(_WRITING):
-                version = self._version(connection)
-                if connection.execute("SELECT to_regnamespace('supportable') IS NULL").fetchone() == (True,):
-                    connection.execute("CREATE SCHEMA supportable")
-                for step in MIGRATIONS[version:]:
-                    connection.execute(step.encode())
-                if version < len(MIGRATIONS):
-                    connection.execute("UPDATE supportable.store SET version = %s", (len(MIGRATIONS),))
+                migrate(connection, self._where)
             connection.execute("SELECT pg_advisory_unlock(%s)", (_EVERY_WRITER_HERE,))
-        except StoreError:
-            self.close()  # which gives the lock back too
+        except (StoreError, self._psycopg.errors.UniqueViolation, self._psycopg.errors.DeadlockDetected):
+            self.close()  # releases the lock; `_explain_errors` closes the connection after other errors
             raise
 
     @contextmanager
@@ -297,13 +303,16 @@ class PostgresqlStore:
             if (error.sqlstate or "")[:2] in _DAMAGED:
                 raise damaged(self._where, f"is damaged, or not a store of cases: {said}") from None
             raise StoreError(f"{self._where}: the server refuses: {said}", hint=_UNSURE) from None
+        finally:
+            self._give_back()
 
     def _connection(self) -> Connection[Any]:
         """Return the connection, made anew where there is none or the last one failed."""
         if self._open is not None and not self._open.closed:
             return self._open
+        self.close()
         try:
-            self._open = self._psycopg.connect(autocommit=True, **self._defaults(), **self._parameters)
+            self._open = self._pool.take() if self._pool else self._psycopg.connect(**connection_arguments(self._parameters, self._busy_s))
         except self._psycopg.Error as error:
             self._open = None
             reason = reason_told(str(error), self._parameters)
@@ -311,38 +320,36 @@ class PostgresqlStore:
                 f"{self._where}: cannot be reached{reason}",
                 hint=f"is the server running, and the URL right? `{URL_FORM}`, password in PGPASSWORD",
             ) from None
-        settings = "SELECT set_config('lock_timeout', %s, false), current_setting('synchronous_commit'), current_setting('server_encoding')"
-        row = self._open.execute(settings, (f"{self._busy_s * 1000:.0f}ms",)).fetchone()
-        _, synchronous, encoding = row or ("", "", "")
-        if encoding != "UTF8":
-            self.close()
-            raise StoreError(
-                f"{self._where}: the database has the encoding {encoding}, cases need UTF8", hint="make one with ENCODING 'UTF8'"
-            )
-        if synchronous == "off":
-            self._open.execute("SET synchronous_commit TO on")  # otherwise the server acknowledges what is not on its disk
+        if self._pool is None:
+            configure_session(self._open, self._busy_s)
         return self._open
 
-    def _defaults(self) -> dict[str, Any]:
-        """Say what the URL may say otherwise: how soon a server that does not answer counts as gone."""
-        waits: dict[str, Any] = {"connect_timeout": max(2, round(self._busy_s)), "keepalives_idle": 30, "tcp_user_timeout": 60_000}
-        chosen = waits | {"application_name": "supportable", "client_encoding": "UTF8"}
-        return {name: value for name, value in chosen.items() if name not in self._parameters or name == "client_encoding"}
 
-    def _version(self, connection: Connection[Any]) -> int:
-        """Return the version of the schema, 0 where there is none; refuses later versions."""
-        found = connection.execute("SELECT to_regclass('supportable.store') IS NOT NULL").fetchone()
-        if found != (True,):
-            return 0
-        row = connection.execute("SELECT max(version) FROM supportable.store").fetchone()
-        if row is None or row[0] is None:
-            raise damaged(self._where, "is damaged: the version of its schema is missing")
-        if row[0] > len(MIGRATIONS):
-            raise StoreError(
-                f"{self._where}: has schema {row[0]}, this program knows schemas up to {len(MIGRATIONS)}",
-                hint="use the later version of supportable that wrote it; the database was left as it is",
-            )
-        return int(row[0])
+def _schema_version(connection: Connection[Any], where: str) -> int:
+    """Return the schema version, 0 if there are no tables yet; refuse later versions."""
+    found = connection.execute("SELECT to_regclass('supportable.store') IS NOT NULL").fetchone()
+    if found != (True,):
+        return 0
+    row = connection.execute("SELECT max(version) FROM supportable.store").fetchone()
+    if row is None or row[0] is None:
+        raise damaged(where, "is damaged: the version of its schema is missing")
+    if row[0] > len(MIGRATIONS):
+        raise StoreError(
+            f"{where}: has schema {row[0]}, this program knows schemas up to {len(MIGRATIONS)}",
+            hint="use the later version of supportable that wrote it; the database was left as it is",
+        )
+    return int(row[0])
+
+
+def migrate(connection: Connection[Any], where: str) -> None:
+    """Create or migrate the tables in the caller's transaction; `where` names the database in errors."""
+    version = _schema_version(connection, where)
+    if connection.execute("SELECT to_regnamespace('supportable') IS NULL").fetchone() == (True,):
+        connection.execute("CREATE SCHEMA supportable")
+    for step in MIGRATIONS[version:]:
+        connection.execute(step.encode())
+    if version < len(MIGRATIONS):
+        connection.execute("UPDATE supportable.store SET version = %s", (len(MIGRATIONS),))
 
 
 def _write(connection: Connection[Any], added: Addition, new: bool) -> None:

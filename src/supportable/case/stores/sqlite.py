@@ -36,6 +36,8 @@ from supportable.case.stores.store import (
 )
 from supportable.errors import StoreError, reason_of
 
+VERSION_TABLE = "supportable_store"
+
 _ONLY_ADDED = """
 CREATE TRIGGER {table}_never_change BEFORE UPDATE ON {table} BEGIN SELECT RAISE(ABORT, '{table} are only added'); END;
 CREATE TRIGGER {table}_never_go BEFORE DELETE ON {table} BEGIN SELECT RAISE(ABORT, '{table} are only added'); END;
@@ -145,6 +147,11 @@ class SqliteStore:
         except StoreError:
             self._give_up()
             raise
+
+    def create(self) -> None:
+        """Create or migrate the tables now, instead of at the first write."""
+        with self._writing():
+            pass
 
     def append(
         self,
@@ -335,7 +342,7 @@ class SqliteStore:
     def _version(self, connection: sqlite3.Connection) -> int:
         """Return the version of the schema, 0 for an empty file; refuses files of other programs and of later versions."""
         tables = [name for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
-        if "supportable_store" not in tables:
+        if VERSION_TABLE not in tables:
             if tables:
                 raise StoreError(
                     f"{self._where}: is a database of another program, not a store of cases", hint=_SAID[sqlite3.SQLITE_NOTADB][1]

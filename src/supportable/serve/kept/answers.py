@@ -26,6 +26,8 @@ from supportable.serve.kept.sources import Basis, Notes, Source, basis_of
 from supportable.serve.kept.summaries import STATUSES, Summary, change_of, summary_from, summary_text, term
 
 CHANGES_KEPT = timedelta(days=400)
+FOLDED_MAX = 150
+"""Systems are searched and sorted by this many characters of their name: PostgreSQL limits an index entry to 2,704 bytes."""
 NO_OWNER = "(none)"
 """The owner of systems that have none, so that a filter can ask for them."""
 
@@ -85,7 +87,7 @@ def store_answers(
         """INSERT INTO systems VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET
         answer = excluded.answer, name = excluded.name, folded = excluded.folded, owner = excluded.owner, facts = excluded.facts""",
         (
-            (tenant, name, one.answer, one.name, one.name.casefold(), one.owner, one.facts)
+            (tenant, name, one.answer, one.name, one.name.casefold()[:FOLDED_MAX], one.owner, one.facts)
             for name, one in new.items()
             if old.get(name) != one
         ),

@@ -1,7 +1,7 @@
-"""A data folder -> one zip, also while the console runs; and back, after everything in it was checked.
+"""Checks, backs up, restores and moves the data of a console.
 
-In: a folder, or a backup. Out: `Contents`. A backup holds no key: a token that was revoked must not come back with it. Cases in PostgreSQL
-are copied into a SQLite store, so that every backup is whole and can be checked without a server.
+A backup is a zip of two SQLite files, whichever database it came from, so it can be checked without a server and restored into either.
+It holds no keys: a revoked token must not come back with it.
 """
 
 from __future__ import annotations
@@ -17,18 +17,22 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.case import casework
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import Problem, StoreError, UsageError
+from supportable.files.postgresql import url_shown
 from supportable.files.save import check_places
-from supportable.serve.kept.database import copy_database, open_database, schema_of
+from supportable.serve.kept.copying import load_snapshot, require_empty, save_snapshot
+from supportable.serve.kept.database import Database, open_database, open_url, schema_of
 from supportable.serve.kept.folder import CASES, DATABASE, LOCAL, ON_A_SERVER, Folder, held
 from supportable.serve.refusals import with_problems
 
+NOT_BACKED_UP = ("keys", "replies")
+"""The tables that hold secrets or their digests."""
+
 
 class Contents(NamedTuple):
-    """What was found whole."""
+    """What a check found intact."""
 
     schema: int
     deployments: int
@@ -37,113 +41,137 @@ class Contents(NamedTuple):
 
 
 def require_console(folder: Folder) -> int:
-    """Return the schema of a folder; refuse one in which no console ever ran."""
-    schema = schema_of(folder.database) if folder.database.is_file() else 0
-    if not schema:
-        raise UsageError(f"no console has data in `{folder.path}`", None, "start `supportable serve`, or name its folder with `--data`")
-    return schema
+    """Return the schema version; refuse a folder or database in which no console has run."""
+    if schema := schema_of(folder.database):
+        return schema
+    hint = f"start `supportable serve`, or specify its {'database with `--database`' if folder.url else 'folder with `--data`'}"
+    raise UsageError(f"no console has data in `{folder.shown}`", None, hint)
 
 
-def with_its_store(folder: Folder) -> Folder:
-    """Return a folder with the store of cases that its console last ran with."""
+def with_last_store(folder: Folder) -> Folder:
+    """Return a folder with the case store that its console last ran with."""
     require_console(folder)
     with open_database(folder.database) as database:
         store = database.setting("store")
     if store == ON_A_SERVER and "://" not in folder.store:
-        raise UsageError("the cases of this console are in PostgreSQL", None, "name them with `--store postgresql://...`")
+        raise UsageError("the cases of this console are in PostgreSQL", None, "specify their database with `--store postgresql://...`")
     return folder if store == ON_A_SERVER else folder._replace(store=store)
 
 
 def check_folder(folder: Folder) -> Contents:
-    """Check the database, the digest of every reading and export, and the seals of every case; raise with all that is wrong."""
+    """Check the database, the digest of every reading and export, and the hash chain of every case; raise with all problems."""
     schema = require_console(folder)
     with open_database(folder.database) as database:
-        wrong = [f"{DATABASE}: {row[0]}" for row in database.rows("PRAGMA integrity_check") if row[0] != "ok"]
-        for table, owner, content in (("readings", "deployment", "known"), ("fleet_files", "fleet", "data")):
-            # Row by row, so that memory does not grow with the folder.
-            for (number,) in database.rows(f"SELECT rowid FROM {table}"):  # noqa: S608 - names of our own
-                query = f"SELECT {owner}, digest, CAST({content} AS BLOB) FROM {table} WHERE rowid = ?"  # noqa: S608 - as above
-                rows = database.rows(query, number)
-                wrong += [f"{owner} `{name}` is not as it was saved" for name, digest, data in rows if sha256(data).hexdigest() != digest]
+        damage = [] if folder.url else [f"{DATABASE}: {row[0]}" for row in database.rows("PRAGMA integrity_check") if row[0] != "ok"]
+        damage += _changed_contents(database, "readings", ("deployment", "number"), "known")
+        damage += _changed_contents(database, "fleet_files", ("fleet", "role"), "data")
         deployments, fleets = database.rows("SELECT (SELECT count(*) FROM deployments), (SELECT count(*) FROM fleets)")[0]
     with closing(open_store(folder.cases_of(LOCAL))) as store:
         cases = [row.case for row in store.cases()]
-        wrong += [f"case `{case}`: {one.message}" for case in cases for one in verify_case(store, case, None, None)]
-    if wrong:
-        raise with_problems(503, [*map(Problem, wrong), Problem("the data is damaged", None, "restore an earlier backup")])
+        damage += [f"case `{case}`: {problem.message}" for case in cases for problem in verify_case(store, case, None, None)]
+    if damage:
+        raise with_problems(503, [*map(Problem, damage), Problem("the data is damaged", None, "restore an earlier backup")])
     return Contents(schema=schema, deployments=deployments, fleets=fleets, cases=len(cases))
 
 
-def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> Contents:
-    """Write a backup that was checked, whole or not at all."""
-    require_console(folder)
-    check_places([target], replace)
-    with tempfile.TemporaryDirectory(prefix=".supportable-", dir=target.parent) as place:
-        copy = Folder(Path(place))
-        copy_database(folder.database, copy.database)
+def _changed_contents(database: Database, table: str, key: tuple[str, str], column: str) -> Iterator[str]:
+    """Yield a message for each row that does not match its digest. Rows are read one by one, to limit memory and SQLite's locks."""
+    owner, part = key
+    query = f"SELECT digest, {column} FROM {table} WHERE tenant = ? AND {owner} = ? AND {part} = ?"  # noqa: S608 - our own names
+    for row in database.rows(f"SELECT tenant, {owner}, {part} FROM {table}"):  # noqa: S608 - as above
+        for digest, content in database.rows(query, *row):
+            if sha256(content.encode() if isinstance(content, str) else content).hexdigest() != digest:
+                yield f"{owner} `{row[1]}` is not as it was saved"
+
+
+@contextmanager
+def _temporary_folder(below: Path | None) -> Iterator[Folder]:
+    with tempfile.TemporaryDirectory(prefix=".supportable-", dir=below) as path:
+        yield Folder(Path(path))
+
+
+@contextmanager
+def _snapshot(folder: Folder, below: Path | None, *, without: tuple[str, ...] = ()) -> Iterator[Folder]:
+    """Copy the data into a temporary folder, with the cases beside it and some tables emptied."""
+    with _temporary_folder(below) as copy:
+        save_snapshot(folder, copy.path)
         with open_database(copy.database) as database:
-            database.write("DELETE FROM keys")
-            database.write("DELETE FROM replies")
+            for table in without:
+                if database.row("SELECT 1 FROM sqlite_master WHERE name = ?", table):
+                    database.write(f"DELETE FROM {table}")  # noqa: S608 - our own names
             database.write("DELETE FROM settings WHERE name = 'store'")
             database.commit()
-        _copy_cases(folder.cases_of(LOCAL), copy.path / CASES)
-        found, made = check_folder(copy), copy.path / "backup.zip"
-        made.touch(0o600)
-        with made.open("wb") as file:
+        yield copy
+
+
+def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> Contents:
+    """Write a checked backup, completely or not at all."""
+    require_console(folder)
+    check_places([target], replace)
+    with _snapshot(folder, target.parent, without=NOT_BACKED_UP) as copy:
+        contents, written = check_folder(copy), copy.path / "backup.zip"
+        written.touch(0o600)
+        with written.open("wb") as file:
             with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
                 for name in (DATABASE, CASES):
                     archive.write(copy.path / name, name)
             file.flush()
             os.fsync(file.fileno())
-        made.replace(target)
-    return found
-
-
-def _copy_cases(where: str, target: Path) -> None:
-    target.touch(0o600)
-    if "://" not in where:
-        if Path(where).expanduser().exists():
-            copy_database(Path(where).expanduser(), target)
-        return
-    lines = target.with_suffix(".jsonl")
-    with closing(open_store(where)) as source, closing(open_store(str(target))) as copy:
-        for row in source.cases():
-            lines.write_text(casework.export_case(source, row.case), encoding="utf-8")
-            casework.import_case(copy, lines)
+        written.replace(target)
+    return contents
 
 
 @contextmanager
 def _unpacked(backup: Path, below: Path | None) -> Iterator[Folder]:
-    with tempfile.TemporaryDirectory(prefix=".supportable-", dir=below) as place:
+    with _temporary_folder(below) as folder:
         try:
             with zipfile.ZipFile(backup) as archive:
                 for name in (DATABASE, CASES):
-                    Path(place, name).touch(0o600)
-                    with archive.open(name) as source, Path(place, name).open("wb") as file:
+                    (folder.path / name).touch(0o600)
+                    with archive.open(name) as source, (folder.path / name).open("wb") as file:
                         shutil.copyfileobj(source, file)
                         file.flush()
                         os.fsync(file.fileno())
         except (zipfile.BadZipFile, KeyError, zlib.error, EOFError, RuntimeError, ValueError):
-            hint = "name a file that `supportable serve backup` wrote; nothing was changed"
-            raise StoreError(f"`{backup}` is no backup of a console, or is damaged", None, hint) from None
-        yield Folder(Path(place))
+            hint = "specify a file that `supportable serve backup` wrote; nothing was changed"
+            raise StoreError(f"`{backup}` is not a backup of a console, or is damaged", None, hint) from None
+        yield folder
 
 
 def check_backup(backup: Path) -> Contents:
-    """Check a backup as `check_folder` checks a folder."""
-    with _unpacked(backup, None) as found:
-        return check_folder(found)
+    """Check a backup as `check_folder` checks live data."""
+    with _unpacked(backup, None) as unpacked:
+        return check_folder(unpacked)
 
 
 def restore_backup(backup: Path, folder: Folder) -> Contents:
-    """Check a backup, and put it into a folder that holds no data: nothing is ever replaced."""
+    """Check a backup, and put it into a folder or database without data. Nothing is ever replaced."""
+    if folder.url:
+        with open_url(folder.url) as target:
+            require_empty(target, with_cases=True)
+        with _unpacked(backup, None) as unpacked:
+            contents = check_folder(unpacked)
+            load_snapshot(unpacked.path, folder.url)
+        return contents
     with held(folder):
-        there = [name for name in (DATABASE, CASES) if (folder.path / name).exists()]
-        if there:
-            hint = "move the data away, or name a new folder with `--data`; nothing was changed"
-            raise UsageError(f"`{folder.path}` has {' and '.join(there)} already", None, hint)
+        if existing := [name for name in (DATABASE, CASES) if (folder.path / name).exists()]:
+            hint = "move the data away, or specify a new folder with `--data`; nothing was changed"
+            raise UsageError(f"`{folder.path}` already has {' and '.join(existing)}", None, hint)
         with _unpacked(backup, folder.path) as unpacked:
-            found = check_folder(unpacked)
+            contents = check_folder(unpacked)
             for name in (CASES, DATABASE):
                 (unpacked.path / name).replace(folder.path / name)
-    return found
+    return contents
+
+
+def move_to_postgresql(folder: Folder, url: str) -> Contents:
+    """Copy a stopped SQLite console, with its keys and cases, into an empty database. The source is not changed."""
+    require_console(folder)
+    # The cases may be in the target already, if the console ran with `--store`.
+    with_cases = "://" not in folder.store or url_shown(folder.store, "the store") != url_shown(url, "the database")
+    with open_url(url) as target:
+        require_empty(target, with_cases=with_cases)
+    with held(folder, "stop it first: what it saves during the move would be left behind"), _snapshot(folder, None) as copy:
+        contents = check_folder(copy)
+        load_snapshot(copy.path, url, with_cases=with_cases)
+    return contents

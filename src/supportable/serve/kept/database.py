@@ -1,153 +1,194 @@
-"""The database of a console: one SQLite file, its schema, and the steps from an earlier schema.
+"""The console database, in a SQLite file or in PostgreSQL. Both behave alike: see `Database`.
 
-In: a path. Out: `Database`, for one thread. Nothing is kept before `commit`. As in the store of cases the journal is a rollback journal
-with `synchronous` EXTRA, so what was acknowledged is in the one file (sqlite.org/pragma.html#pragma_synchronous). Every row of data begins
-with its tenant.
+Statements are portable SQL with `?` placeholders. Where the two differ, say what you mean: order every list completely, put NULLS FIRST
+or LAST where a sorted column can be NULL, and use `lower()` with LIKE, which ignores case only in SQLite.
 """
 
 from __future__ import annotations
 
 import re
-import sqlite3
 import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, contextmanager
+from importlib.util import find_spec
 from itertools import chain, count
 from pathlib import Path
-from typing import Literal
+from sqlite3 import Row as Row
+from typing import TYPE_CHECKING, Literal
 
 from supportable.errors import StoreError
 from supportable.serve.kept.schema import STEPS
+from supportable.serve.kept.sqlite import SqliteSession, open_sqlite
 
-APPLICATION = 0x53555043
-"""In the header of the file (sqlite.org/pragma.html#pragma_application_id)."""
+if TYPE_CHECKING:
+    from supportable.files.postgresql_pool import Pool
+    from supportable.serve.kept.postgresql import PostgresqlSession
+
 BUSY_S = 20
+POOLS: dict[str, Pool] = {}
+"""The connection pools of a running server, by URL. Commands and workers connect directly."""
 
-_PRAGMAS = ("synchronous = EXTRA", "fullfsync = ON", "foreign_keys = ON", "secure_delete = ON", "trusted_schema = OFF")
+_NOT_TEXT = re.compile("[\0\ud800-\udfff]")
+
+
+def storable(values: Iterable[object]) -> list[object]:
+    r"""Return values as both databases can store them: NUL and lone surrogates become U+FFFD, and booleans become integers.
+
+    >>> storable(["a\0", "\ud800é", True, None]) == ["a\ufffd", "\ufffdé", 1, None]
+    True
+    """
+    return [
+        _NOT_TEXT.sub("\ufffd", value)
+        if isinstance(value, str) and ("\0" in value or not value.isascii())
+        else int(value)
+        if isinstance(value, bool)
+        else value
+        for value in values
+    ]
 
 
 class Database:
-    """An open database."""
+    """An open database, for one thread. Reads see what is committed; writes are saved by `commit`. Text sorts by code point."""
 
-    def __init__(self, connection: sqlite3.Connection) -> None:
-        self._connection = connection
+    def __init__(self, session: SqliteSession | PostgresqlSession) -> None:
+        self._session = session
 
-    def rows(self, query: str, *values: object) -> Sequence[sqlite3.Row]:
+    @property
+    def is_shared(self) -> bool:
+        """Whether other servers may be using this database too."""
+        return not isinstance(self._session, SqliteSession)
+
+    def rows(self, query: str, *values: object) -> Sequence[Row]:
         """Return all rows of a query."""
-        return self._connection.execute(query, values).fetchall()
+        return self._session.rows(query, storable(values))
 
-    def row(self, query: str, *values: object) -> sqlite3.Row | None:
+    def row(self, query: str, *values: object) -> Row | None:
         """Return the first row of a query."""
         return next(iter(self.rows(query, *values)), None)
 
-    def each(self, query: str, *values: object) -> Iterator[sqlite3.Row]:
-        """Yield the rows of a query as they are at one moment, one at a time; writers wait until the last is taken."""
-        with closing(self._connection.execute(query, values)) as cursor:
-            yield from cursor
+    def each(self, query: str, *values: object) -> Iterator[Row]:
+        """Yield the rows of a large query as they are at one moment; in SQLite, writers wait until the last row is read."""
+        return self._session.each(query, storable(values))
 
     def begin(self) -> None:
-        """Keep other writers out from here to `commit`; slow work belongs before it."""
-        if not self._connection.in_transaction:
-            self._connection.execute("BEGIN IMMEDIATE")
+        """Keep all other writers out until `commit`, also those of other servers. Do slow work before this."""
+        self._session.begin()
 
     def write(self, statement: str, *values: object) -> int:
         """Change rows, and return how many."""
         self.begin()
-        return self._connection.execute(statement, values).rowcount
+        return self._session.write(statement, storable(values))
 
     def write_each(self, statement: str, rows: Iterable[Sequence[object]]) -> None:
         """Run a statement once for each row of values."""
         self.begin()
-        self._connection.executemany(statement, rows)
+        self._session.write_each(statement, map(storable, rows))
 
     def write_file(self, statement: str, *values: object, file: Path, into: tuple[str, str]) -> None:
-        """Insert a row that has `zeroblob(?)` as its last value, and copy a file `into` that table and column, piece by piece."""
+        """Insert a row whose last placeholder is the content of a file; `into` names its table and column."""
         self.begin()
-        row = self._connection.execute(statement, (*values, file.stat().st_size)).lastrowid
-        assert row is not None
-        with file.open("rb") as source, self._connection.blobopen(*into, row) as blob:
-            while piece := source.read(1 << 16):
-                blob.write(piece)
+        self._session.write_file(statement, storable(values), file, into)
 
     def spare_readers(self) -> None:
-        """Keep a large write in memory until `commit`, so that readers wait for the commit alone."""
-        self._connection.execute("PRAGMA cache_spill = OFF")
+        """Hold a large write in memory until `commit`, so that SQLite's readers wait only for the commit."""
+        self._session.spare_readers()
 
     def commit(self) -> None:
-        """Keep what was written."""
-        self._connection.commit()
+        """Save what was written."""
+        self._session.commit()
 
     def roll_back(self) -> None:
-        """Take back what was written."""
-        self._connection.rollback()
+        """Discard what was written."""
+        self._session.roll_back()
+
+    def try_lock(self, name: str) -> bool:
+        """Take a named lock unless another server has it, and return whether it is held. SQLite, with its one server, always grants it.
+
+        It lasts across transactions, until the `open_database` block, the process or the connection ends. Asking again is cheap; after a
+        lost connection it fails like any other use of this object.
+        """
+        return self._session.lock(name, wait=False)
+
+    def lock(self, name: str) -> None:
+        """Wait for a lock like that of `try_lock`. Call it before `begin`, or two servers can deadlock."""
+        self._session.lock(name, wait=True)
 
     def setting(self, name: str) -> str:
-        """Return how the console last ran: its `origin`, or its `store` of cases."""
+        """Return a stored setting, such as the `origin` or the case `store` that the console last ran with; empty if it is not set."""
         return next((str(row[0]) for row in self.rows("SELECT value FROM settings WHERE name = ?", name)), "")
 
+    def set_setting(self, name: str, value: str) -> None:
+        """Write a setting. Backups include settings, so it must not be a secret."""
+        self.write("INSERT INTO settings VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value", name, value)
+
     def free_id(self, table: Literal["deployments", "fleets"], tenant: str, *, name: str) -> str:
-        """Return an id that reads like a name and is not taken; it stays free until `commit`."""
+        """Return an unused id made from a name; it stays unused until `commit`."""
         self.begin()
         letters = unicodedata.normalize("NFKD", name.casefold()).encode("ascii", "ignore").decode()
         stem = re.sub(r"[^a-z0-9]+", "-", letters)[:60].strip("-") or table[:-1]
-        query = f"SELECT id FROM {table} WHERE tenant = ? AND id GLOB ?"  # noqa: S608 - one of two names
-        taken = {row[0] for row in self.rows(query, tenant, f"{stem}*")}
-        return next(one for one in chain([stem], (f"{stem}-{number}" for number in count(2))) if one not in taken)
+        query = f"SELECT id FROM {table} WHERE tenant = ? AND id >= ? AND id < ?"  # noqa: S608 - one of two names
+        taken = {row[0] for row in self.rows(query, tenant, stem, f"{stem}~")}
+        return next(candidate for candidate in chain([stem], (f"{stem}-{number}" for number in count(2))) if candidate not in taken)
+
+
+def open_session(address: Path | str) -> AbstractContextManager[SqliteSession | PostgresqlSession]:
+    """Open a file or a PostgreSQL URL at the level below `Database`, for migrations and copies."""
+    return open_sqlite(address, BUSY_S) if isinstance(address, Path) else open_url(address)
+
+
+def open_url(url: str) -> AbstractContextManager[PostgresqlSession]:
+    """Open a PostgreSQL database at the level below `Database`."""
+    if url not in POOLS and (missing := [name for name in ("psycopg", "psycopg_pool") if find_spec(name) is None]):
+        hint = "in the folder of supportable: pip install '.[server]'"
+        raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", None, hint)
+    from supportable.serve.kept.postgresql import open_postgresql
+
+    return open_postgresql(url, BUSY_S, POOLS.get(url))
 
 
 @contextmanager
-def _connected(path: Path) -> Iterator[sqlite3.Connection]:
-    try:
-        address = f"{path.absolute().as_uri()}?mode=rw"
-        with closing(sqlite3.connect(address, uri=True, timeout=BUSY_S, isolation_level=None)) as connection:
-            connection.row_factory = sqlite3.Row
-            for pragma in _PRAGMAS:
-                connection.execute(f"PRAGMA {pragma}")
-            yield connection
-    except (sqlite3.ProgrammingError, sqlite3.IntegrityError):
-        raise  # a defect of ours
-    except sqlite3.Error as error:
-        hint = "nothing of this was kept; repeat when the file is free and the disk has room, or restore a backup if it is damaged"
-        raise StoreError(f"`{path.name}` cannot be used: {error}", None, hint) from None
+def open_database(address: Path | str) -> Iterator[Database]:
+    """Open an existing database, and roll back what is not committed when the block ends.
+
+    If the database is busy or unreachable, the block ends with `StoreError`. Catch it outside the block.
+    """
+    with open_session(address) as session:
+        yield Database(session)
 
 
-@contextmanager
-def open_database(path: Path) -> Iterator[Database]:
-    """Open a database that is there; what is not committed when the block ends is taken back."""
-    with _connected(path) as connection:
-        yield Database(connection)
-
-
-def schema_of(path: Path) -> int:
-    """Return the number of the schema, 0 for an empty file; refuse files of other programs and of later versions."""
-    with _connected(path) as connection:
-        application, version = (int(connection.execute(f"PRAGMA {one}").fetchone()[0]) for one in ("application_id", "user_version"))
-        if application != APPLICATION and connection.execute("SELECT 1 FROM sqlite_master").fetchone():
-            raise StoreError(f"`{path}` is a database of another program", None, "name another folder with `--data`; it was left as it is")
-    if version > len(STEPS):
-        hint = "use the later version of supportable that wrote it; the file was left as it is"
-        raise StoreError(f"`{path}` has schema {version}, this program knows schemas up to {len(STEPS)}", None, hint)
+def known_schema(session: SqliteSession | PostgresqlSession) -> int:
+    """Return the schema version; refuse a database that a later version wrote."""
+    if (version := session.schema()) > len(STEPS):
+        hint = "use the later version of supportable that wrote it; nothing was changed"
+        raise StoreError(f"`{session.shown}` has schema {version}, this program knows schemas up to {len(STEPS)}", None, hint)
     return version
 
 
-def upgrade(path: Path) -> Path | None:
-    """Make the database, or lead it to this program's schema in one transaction; return the copy that was made before, if any."""
-    if not path.exists():
-        path.touch(0o600)
-    version = schema_of(path)
-    if version == len(STEPS):
+def schema_of(address: Path | str) -> int:
+    """Return the schema version, 0 for a missing or empty database; refuse those of other programs and of later versions."""
+    if isinstance(address, Path) and not address.is_file():
+        return 0
+    with open_session(address) as session:
+        return known_schema(session)
+
+
+def upgrade(address: Path | str) -> Path | None:
+    """Create the tables, or migrate them in one transaction. A SQLite file is copied first: return the copy, if one was made."""
+    if (version := schema_of(address)) == len(STEPS):
         return None
-    before = path.with_name(f"{path.stem}.schema-{version}.sqlite") if version else None
-    if before is not None:
-        copy_database(path, before)
-    with _connected(path) as connection:
-        marks = f"PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {len(STEPS)};"
-        connection.executescript(f"BEGIN EXCLUSIVE; {''.join(STEPS[version:])} {marks} COMMIT;")
+    if isinstance(address, str):
+        with open_url(address) as session:
+            # Taken before the transaction begins: inside one, PostgreSQL may not yet see the tables that another server just created.
+            session.lock("writing", wait=True)
+            session.begin()
+            session.migrate(known_schema(session), len(STEPS))
+            session.commit()
+        return None
+    before = address.with_name(f"{address.stem}.schema-{version}.sqlite") if version else None
+    (before or address).touch(0o600)
+    with open_sqlite(address, BUSY_S) as file:
+        if before is not None:
+            with open_sqlite(before, BUSY_S) as copy:
+                file.copy_to(copy)
+        file.migrate(version, len(STEPS))
     return before
-
-
-def copy_database(path: Path, target: Path) -> None:
-    """Copy a SQLite file as it is at one moment, also while it is in use (sqlite.org/backup.html)."""
-    target.touch(0o600)
-    with _connected(path) as source, _connected(target) as copy:
-        source.backup(copy)

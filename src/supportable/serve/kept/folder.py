@@ -1,4 +1,4 @@
-"""Where a console keeps what: one folder, which only its owner can enter."""
+"""Where a console stores its data: a folder that only its owner can read, and optionally a PostgreSQL database."""
 
 from __future__ import annotations
 
@@ -9,37 +9,49 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.errors import StoreError
+from supportable.files.postgresql import url_shown
 
 LOCAL = "local"
-"""The tenant on one's own machine."""
+"""The tenant of everybody who signs in."""
 ON_A_SERVER = "postgresql://"
-"""All that is remembered of such a store: its address may hold a password."""
+"""Stored in place of the URL of a case store, which may contain a password."""
 DATABASE, CASES = "console.sqlite", "cases.sqlite"
+_IN_USE = "`supportable serve link` prints a link to it; or stop it, or specify another folder with `--data`"
 
 
 class Folder(NamedTuple):
-    """The data folder, and where cases are kept if not in it: a file, or `postgresql://...`."""
+    """The data folder, the case `store` if it is elsewhere, and the `url` of a PostgreSQL database that replaces the SQLite files.
+
+    A URL may contain a password: print `shown` instead.
+    """
 
     path: Path
     store: str = ""
+    url: str = ""
 
     @property
-    def database(self) -> Path:
-        return self.path / DATABASE
+    def database(self) -> Path | str:
+        """The address for `open_database`."""
+        return self.url or self.path / DATABASE
+
+    @property
+    def shown(self) -> str:
+        """Where the data is, for messages."""
+        return url_shown(self.url, "the database") if self.url else str(self.path)
 
     @property
     def scratch(self) -> Path:
-        """Uploads while they are read; emptied at every start."""
+        """The folder for uploads while they are read; emptied at every start."""
         return self.path / "console-scratch"
 
     def cases_of(self, tenant: str) -> str:
-        """Return where the cases of a tenant are: a store each, for contents are fetched by digest alone."""
-        return self.store or str(self.path / CASES) if tenant == LOCAL else str(self.path / "tenants" / tenant / CASES)
+        """Return the address of a tenant's case store. Tenants cannot share one, because attachments are fetched by digest alone."""
+        return self.store or self.url or str(self.path / CASES) if tenant == LOCAL else str(self.path / "tenants" / tenant / CASES)
 
 
 @contextmanager
-def held(folder: Folder) -> Iterator[None]:
-    """Make the folder, and keep other servers out of it. SQLite's lock works on every system, and ends with the process."""
+def held(folder: Folder, hint: str = _IN_USE) -> Iterator[None]:
+    """Create the folder, and keep other servers out of it. SQLite's lock works on every system, and ends with the process."""
     folder.path.mkdir(mode=0o700, parents=True, exist_ok=True)
     lock = folder.path / "console.lock"
     lock.touch(0o600)
@@ -48,6 +60,5 @@ def held(folder: Folder) -> Iterator[None]:
             connection.execute("PRAGMA journal_mode = OFF")
             connection.execute("BEGIN EXCLUSIVE")
         except sqlite3.Error:
-            hint = "`supportable serve link` prints a link to it; or stop it, or name another folder with `--data`"
             raise StoreError(f"a console is running on `{folder.path}` already", None, hint) from None
         yield

@@ -7,10 +7,11 @@ a case is written the key is marked, so that a write which a crash cut off is ne
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
-from starlette.responses import Response
+from starlette.responses import JSONResponse, Response
 
 from supportable.serve.clock import now
 from supportable.serve.kept.database import Database
@@ -28,7 +29,8 @@ class Once(NamedTuple):
 
 
 def first_reply(database: Database, once: Once) -> Response | None:
-    """Return what was replied to this key, `None` for a new key."""
+    """Return what was replied to this key, `None` for a new key. Waits while another server is handling the same key."""
+    database.lock(f"reply {once.tenant} {once.key}")
     row = database.row("SELECT * FROM replies WHERE tenant = ? AND key = ? AND at > ?", once.tenant, once.key, now(-KEPT_FOR))
     if row is None:
         return None
@@ -44,7 +46,25 @@ def keep_reply(database: Database, once: Once, *, reply: Response | None) -> Non
     """Write the reply to a key; `None` marks it as begun."""
     values = (None, None, None) if reply is None else (reply.status_code, json.dumps(dict(reply.headers)), reply.body)
     database.write("DELETE FROM replies WHERE at <= ?", now(-KEPT_FOR))
-    database.write("INSERT OR REPLACE INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", *once, now(), *values)
+    database.write("DELETE FROM replies WHERE tenant = ? AND key = ?", once.tenant, once.key)
+    database.write("INSERT INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", *once, now(), *values)
+
+
+def save_notice(database: Database, tenant: str, case: str, *, receipt: str, lines: Sequence[str]) -> None:
+    """Store what the latest entry of a case changed, in place of the previous notice. Another server may show the next page."""
+    keep_reply(database, Once(tenant, _notice_key(case), receipt), reply=JSONResponse(lines))
+
+
+def notice_of(database: Database, tenant: str, case: str, *, receipt: str) -> list[str]:
+    """Return what the entry with this receipt changed, for a day after it was made."""
+    query = "SELECT body FROM replies WHERE tenant = ? AND key = ? AND asked = ? AND at > ?"
+    row = database.row(query, tenant, _notice_key(case), receipt, now(-KEPT_FOR))
+    return list(json.loads(row[0])) if row else []
+
+
+def _notice_key(case: str) -> str:
+    """Return a key that no client can send, because a header cannot contain a line break."""
+    return f"\n{case}"
 
 
 def unmark(database: Database, once: Once) -> None:

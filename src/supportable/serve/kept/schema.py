@@ -1,9 +1,24 @@
-"""The schema of the console database, as the steps that build it."""
+"""The schema of the console database, as the steps that build it. Both databases are built from the same steps.
+
+Steps use the column types TEXT, INTEGER, REAL and BLOB, and no generated ids. Every row of data starts with its tenant.
+"""
 
 from __future__ import annotations
 
+import re
+from typing import NamedTuple
+
 from supportable.serve.kept.schema_access import ACCESS_TABLES
 from supportable.serve.kept.schema_outbox import OUTBOX_TABLES
+
+# `ordinal` is the order of insertion, for which earlier schemas used SQLite's rowid.
+_ORDINALS = """
+    ALTER TABLE deployments ADD COLUMN ordinal INTEGER NOT NULL DEFAULT 0;
+    UPDATE deployments SET ordinal = rowid;
+    CREATE INDEX deployments_in_order ON deployments (ordinal);
+    ALTER TABLE handed_out ADD COLUMN ordinal INTEGER NOT NULL DEFAULT 0;
+    UPDATE handed_out SET ordinal = rowid;
+"""
 
 STEPS: list[str] = [
     """
@@ -39,7 +54,7 @@ STEPS: list[str] = [
     );
     CREATE INDEX handed_out_by_case ON handed_out (tenant, case_id);
     """,
-    # Each system with its current answer; kept/answers.py says how the tables go together. The server fills them when it starts.
+    # Each system with its current answer; answers.py describes these tables. The server fills them when it starts.
     """
     ALTER TABLE deployments ADD COLUMN owner TEXT NOT NULL DEFAULT '';
     ALTER TABLE deployments ADD COLUMN origin TEXT NOT NULL DEFAULT '';
@@ -88,6 +103,46 @@ STEPS: list[str] = [
         PRIMARY KEY (tenant, fleet, line, system), FOREIGN KEY (tenant, fleet) REFERENCES fleets ON DELETE CASCADE
     );
     """,
-    ACCESS_TABLES + OUTBOX_TABLES,
+    _ORDINALS + ACCESS_TABLES + OUTBOX_TABLES,
 ]
-"""Step n leads from schema n to schema n + 1; a released step never changes."""
+"""Step n migrates schema n to schema n + 1; a released step never changes."""
+
+_POSTGRESQL_TYPES = {"TEXT": 'text COLLATE "C"', "INTEGER": "bigint", "REAL": "double precision", "BLOB": "bytea"}
+
+
+def for_postgresql(step: str) -> str:
+    """Return a step in PostgreSQL's dialect. The collation "C" sorts text by code point, as SQLite does.
+
+    Statements that read `rowid` are left out: PostgreSQL's tables are always empty when they run.
+
+    >>> for_postgresql("ALTER TABLE a ADD COLUMN b TEXT; UPDATE a SET b = rowid;")
+    'ALTER TABLE a ADD COLUMN b text COLLATE "C";'
+    """
+    step = re.sub(r"\s*UPDATE [^;]*\browid\b[^;]*;", "", step)
+    return re.sub(r"'[^']*'|\b[A-Z]+\b", lambda word: _POSTGRESQL_TYPES.get(word[0], word[0]), step)
+
+
+def quoted(name: str) -> str:
+    """Return a name as an SQL identifier."""
+    return '"' + name.replace('"', '""') + '"'
+
+
+class Table(NamedTuple):
+    """A table to copy; `schema` is its PostgreSQL schema if that is not the console's."""
+
+    name: str
+    columns: tuple[str, ...]
+    schema: str = ""
+
+    @property
+    def sql_name(self) -> str:
+        return ".".join(quoted(part) for part in (self.schema, self.name) if part)
+
+    @property
+    def query(self) -> str:
+        """The query for all its rows."""
+        return f"SELECT {self.column_list()} FROM {self.sql_name}"  # noqa: S608 - quoted names
+
+    def column_list(self, prefix: str = "") -> str:
+        """Return the columns as a list for a statement."""
+        return ", ".join(prefix + quoted(column) for column in self.columns)

@@ -259,12 +259,15 @@ def choices(database: Database, chosen: Selection, kind: str, most: int) -> list
     else:
         column, tables = "t.day" if kind == END else "t.term", f"answer_terms t CROSS JOIN {tables}"
         where.add("t.tenant = ? AND t.kind = ? AND t.answer = a.id" + ("" if kind == END else " AND t.day = ''"), chosen.tenant, kind)
-    following = f"SELECT {column} FROM {tables} WHERE {where} AND {column} > found.value ORDER BY {column} LIMIT 1"
+    first, following = (
+        f"SELECT {column} FROM {tables} WHERE {where} AND {column} > {previous} ORDER BY {column} LIMIT 1"
+        for previous in ("''", "found.value")
+    )
     query = f"""
         WITH RECURSIVE found (value, number) AS (
-            SELECT '', 0 UNION ALL SELECT ({following}), number + 1 FROM found WHERE value IS NOT NULL AND number < ?
+            SELECT ({first}), 1 UNION ALL SELECT ({following}), number + 1 FROM found WHERE value IS NOT NULL AND number < ?
         ) SELECT value FROM found WHERE value > '' ORDER BY number"""
-    return [row[0] for row in database.rows(query, *where.values, most)]
+    return [row[0] for row in database.rows(query, *where.values, *where.values, most)]
 
 
 def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
@@ -283,6 +286,6 @@ def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (),
         FROM {tables} CROSS JOIN sources r LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet
         WHERE {where} AND r.tenant = a.tenant AND r.id = a.source {_ORDER}"""
     parsed = lru_cache(1)(summary_from)
-    for row in database.each(query, *where.values):
+    for row in (database.rows if limit else database.each)(query, *where.values):
         *about, text, facts, answer, folded = row
         yield System._make((*about, parsed(text), facts, (answer, folded, row[0])))

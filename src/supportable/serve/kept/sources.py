@@ -36,7 +36,7 @@ class Source(NamedTuple):
 class KeptFleet(NamedTuple):
     """Where a worker finds a fleet: `files` has the name and digest of each, in the order of their roles."""
 
-    database: Path
+    database: Path | str
     tenant: str
     id: str
     export: str
@@ -102,15 +102,17 @@ def stale_deployments(database: Database, day: str, policy: str) -> list[Source]
     return [Source(tenant, deployment=name) for tenant, name in database.rows(query, day, policy)]
 
 
-def fleets(database: Database, path: Path) -> list[KeptFleet]:
-    """Return the fleets of all tenants; `path` is that of the database."""
+def fleets(database: Database, address: Path | str) -> list[KeptFleet]:
+    """Return the fleets of all tenants; `address` is that of the database."""
     query = """
         SELECT f.tenant, f.id, f.mapping, u.role, u.name, u.digest FROM fleets f
         JOIN fleet_files u ON u.tenant = f.tenant AND u.fleet = f.id ORDER BY f.tenant, f.id, u.role"""
     found: dict[tuple[str, str, str], dict[str, tuple[str, str]]] = {}
     for tenant, name, mapping, role, file, digest in database.rows(query):
         found.setdefault((tenant, name, mapping), {})[role] = (file, digest)
-    return [KeptFleet(path, tenant, name, own["export"][0], tuple(own.values()), mapping) for (tenant, name, mapping), own in found.items()]
+    return [
+        KeptFleet(address, tenant, name, own["export"][0], tuple(own.values()), mapping) for (tenant, name, mapping), own in found.items()
+    ]
 
 
 def basis_of(database: Database, source: Source) -> Basis | None:

@@ -11,13 +11,13 @@ from urllib.parse import quote, unquote, urlencode
 from starlette.requests import Request
 from starlette.responses import Response
 
-from supportable.case.stores.places import open_store
 from supportable.case.stores.store import CaseStore
 from supportable.errors import SupportableError
 from supportable.serve.console import Console
 from supportable.serve.kept import replies
 from supportable.serve.kept.database import Database
 from supportable.serve.kept.keys import Who
+from supportable.serve.kept.serving import open_cases
 from supportable.serve.refusals import Refusal
 from supportable.serve.web.inputs import Input
 
@@ -49,7 +49,7 @@ class Call:
     @contextmanager
     def cases(self) -> Iterator[CaseStore]:
         """Open the cases of the tenant."""
-        with closing(open_store(self.console.folder.cases_of(self.who.tenant))) as store:
+        with closing(open_cases(self.console.folder.cases_of(self.who.tenant))) as store:
             yield store
 
     @contextmanager

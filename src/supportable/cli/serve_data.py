@@ -1,0 +1,156 @@
+"""The options that say where a console stores its data, and the commands `serve backup`, `restore`, `check` and `move`."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import shlex
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from supportable.cli.settings import settings
+from supportable.cli.terminal import MET, Command, print_report
+from supportable.errors import UsageError
+from supportable.files.postgresql import SCHEMES, URL_FORM, without_password
+from supportable.pages.words import counted
+from supportable.serve.kept.folder import Folder
+from supportable.serve.kept.schema import STEPS
+
+if TYPE_CHECKING:
+    from supportable.serve.kept.backup import Contents
+
+DATABASE_VARIABLE = "SUPPORTABLE_DATABASE"
+
+
+def data_commands() -> Mapping[str, Command]:
+    """Return the commands of `serve` that work on its data."""
+    return {
+        "backup": Command("write all data into one checked file, also while the console runs", _backup_arguments, _backup),
+        "restore": Command("check a backup, and restore it into an empty folder or database", _restore_arguments, _restore),
+        "check": Command("check the data, and report whether the next start upgrades it", store_arguments, _check),
+        "move": Command("copy a stopped console from SQLite into an empty PostgreSQL database", store_arguments, _move),
+    }
+
+
+def data_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add `--data` and `--database`."""
+    parser.add_argument("--data", metavar="FOLDER", help="where the console stores its data (default: your data folder)")
+    text = f"a PostgreSQL database for all data, postgresql://... (default: {DATABASE_VARIABLE}, or SQLite files in the data folder)"
+    parser.add_argument("--database", metavar="URL", help=text)
+    parser.set_defaults(store=None)
+
+
+def store_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add `--data`, `--database` and `--store`."""
+    data_arguments(parser)
+    text = "where cases are stored: a file, or postgresql://... (default: with --database or --data, there; else as for `supportable case`)"
+    parser.add_argument("--store", metavar="PLACE", help=text)
+
+
+def folder_of(options: argparse.Namespace) -> Folder:
+    """Return where the options and the environment say that the data is."""
+    return _folder(options, _database_url(options))
+
+
+def _database_url(options: argparse.Namespace) -> str:
+    url = os.environ.get(DATABASE_VARIABLE, "") if options.database is None else str(options.database)
+    if url and not url.startswith(SCHEMES):
+        # The value is not repeated, because it may contain a password.
+        name = DATABASE_VARIABLE if options.database is None else "`--database`"
+        raise UsageError(f"{name} is not a PostgreSQL URL", None, f"write `{URL_FORM}`; for SQLite, specify a folder with `--data`")
+    return url
+
+
+def _folder(options: argparse.Namespace, url: str) -> Folder:
+    from supportable.case.stores.places import default_store
+
+    usual = Path(default_store({**os.environ, "SUPPORTABLE_STORE": ""})).parent
+    store = options.store or ("" if options.data or url else os.environ.get("SUPPORTABLE_STORE", settings().store))
+    return Folder(absolute_path(options.data or usual), store if not store or "://" in store else str(absolute_path(store)), url)
+
+
+def _as_last_run(options: argparse.Namespace, folder: Folder) -> Folder:
+    """Return a folder with the case store that the console last used, so that no copy misses the cases."""
+    from supportable.serve.kept.backup import with_last_store
+
+    return folder if options.store else with_last_store(folder)
+
+
+def absolute_path(path: Path | str) -> Path:
+    """Return a path with `~` expanded, independent of the working folder."""
+    return Path(os.path.expanduser(path)).absolute()  # noqa: PTH111 - unlike `Path.expanduser` it does not raise for an unknown user
+
+
+def folder_options(folder: Folder) -> list[str]:
+    """Return the options that start a server on this data. They have no passwords, which libpq then reads from `~/.pgpass`."""
+    places = {"data": str(folder.path), "database": folder.url, "store": folder.store}
+    return [f"--{name}={without_password(place)}" for name, place in places.items() if place]
+
+
+def repeated_options(options: argparse.Namespace) -> str:
+    """Return `--data` and `--database` as they were given but without a password, to append to a suggested command."""
+    places = {"data": options.data, "database": options.database}
+    return "".join(f" --{name} {shlex.quote(without_password(place))}" for name, place in places.items() if place)
+
+
+def _counts(contents: Contents) -> str:
+    deployments, fleets = counted(contents.deployments, "deployment"), counted(contents.fleets, "fleet")
+    return f"{deployments}, {fleets} and {counted(contents.cases, 'case')}, all intact"
+
+
+def _backup_arguments(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("file", metavar="FILE", help="the zip to write")
+    parser.add_argument("--force", action="store_true", help="replace an existing file")
+    store_arguments(parser)
+
+
+def _backup(options: argparse.Namespace) -> int:
+    from supportable.serve.kept.backup import save_backup
+
+    contents = save_backup(_as_last_run(options, folder_of(options)), Path(options.file), replace=options.force)
+    print_report(f"{options.file}: {_counts(contents)}\n")
+    return MET
+
+
+def _restore_arguments(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("file", metavar="FILE", help="a file that `supportable serve backup` wrote")
+    parser.add_argument("--check", action="store_true", help="only check it")
+    data_arguments(parser)
+
+
+def _restore(options: argparse.Namespace) -> int:
+    from supportable.serve.kept.backup import check_backup, restore_backup
+
+    if options.check:
+        print_report(f"{options.file}: {_counts(check_backup(Path(options.file)))}; nothing was restored\n")
+    else:
+        folder = folder_of(options)
+        contents = restore_backup(Path(options.file), folder)
+        print_report(f"{folder.shown}: {_counts(contents)}. Backups contain no tokens: create new ones.\n")
+    return MET
+
+
+def _check(options: argparse.Namespace) -> int:
+    from supportable.serve.kept.backup import check_folder
+
+    folder = _as_last_run(options, folder_of(options))
+    contents = check_folder(folder)
+    upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(STEPS)}"
+    print_report(f"{folder.shown}: {_counts(contents)}. {'No upgrade is needed' if contents.schema == len(STEPS) else upgrade}.\n")
+    return MET
+
+
+def _move(options: argparse.Namespace) -> int:
+    from supportable.serve.kept.backup import move_to_postgresql
+
+    if not (url := _database_url(options)):
+        raise UsageError("no database to move to was given", None, f"specify it with `--database {URL_FORM}`, or in {DATABASE_VARIABLE}")
+    source = _as_last_run(options, _folder(options, ""))
+    contents = move_to_postgresql(source, url)
+    print_report(
+        f"{source._replace(url=url).shown}: {_counts(contents)}. Tokens and sign-ins remain valid.\n"
+        f"Start the console with this database and without --store. For `supportable case`, pass the same URL as --store.\n"
+        f"The files in {source.path} were not changed.\n"
+    )
+    return MET
