@@ -90,7 +90,7 @@ def test_an_extension_that_is_over_is_the_reason_of_the_worse():
     before = Answer("open", "", findings=(problem("A ended.")._replace(unless="you bought more"),))
     (found,) = compared({"a": before}, {"a": Answer("limited", "", findings=(problem("A ended."),))})
 
-    assert (found.kind, found.why) == ("worse", "A ended. No extension covers it now.")
+    assert (found.kind, found.why) == ("worse", "A ended. Extended support no longer covers it.")
 
 
 def problem(text: str) -> Problem:
@@ -112,7 +112,7 @@ def test_a_comparison_says_what_became_worse_better_and_open_and_why():
         ("worse", "A ended.", ("worse",)),
         ("worse", "B fails.", ("more",)),
         ("open", "Which system?", ("open",)),
-        ("better", "No longer: A ended.", ("better",)),
+        ("better", "Resolved: A ended.", ("better",)),
         ("new", "A ended.", ("new",)),
         ("gone", "Supported.", ("gone",)),
     ]

@@ -55,7 +55,7 @@ def test_a_release_ends_for_each_cluster_that_has_it(forecast):
 
 def test_every_form_of_a_forecast_names_the_loss(forecast):
     """Text, page, calendar and JSON say the same of the same day."""
-    said = "12 January 2027: Windows Server 2016 leaves support, 2 clusters of 2 customers"
+    said = "Windows Server 2016 leaves support on 12 January 2027, affecting 2 clusters of 2 customers"
     assert said in " ".join(over_time.render_forecast(forecast, "text", 100).split())
     assert f"<h1>{said}.</h1>" in over_time.render_forecast(forecast, "html", 100)
     calendar = over_time.render_forecast(forecast, "ics", 100).replace("\r\n ", "")
@@ -69,7 +69,7 @@ def test_every_form_of_a_forecast_names_the_loss(forecast):
 
 def test_a_fall_without_an_ending_release_is_a_loss_too(forecast):
     """The first sentence never says that nothing is lost while a level falls."""
-    assert "From 13 January 2027: a rule of Microsoft" in over_time.render_forecast(forecast._replace(losses=()), "text", 100)
+    assert "From 13 January 2027: a requirement of Microsoft" in over_time.render_forecast(forecast._replace(losses=()), "text", 100)
 
 
 def test_support_that_was_bought_ends_too(asked):
@@ -90,8 +90,8 @@ def test_the_page_of_a_fleet_opens_with_how_it_stands_and_what_ends_next(asked):
     text = " ".join(judging.render(found, "text", 100).split())
 
     assert found.answers is not None and sum(found.answers.statuses.values()) == 4
-    assert "1 of 4 clusters is not supported, 1 is past the end of support unless an extension was bought." in text
-    assert "Next, 12 January 2027: Windows Server 2016" in text
+    assert "1 of 4 clusters is not supported, 1 is past end of support unless extended support was bought." in text
+    assert "Next: Windows Server 2016 leaves support on 12 January 2027" in text
     ended = {one.text: one.groups for one in found.ended}
     assert ended["Support for Windows Server 2012 R2 ended on 10 October 2023."] == (("Fabrikam", 1),)
     assert any(one.text.startswith("Support for SQL Server 2014 ended") for one in found.answers.matters)
@@ -106,7 +106,7 @@ def test_nothing_ordinary_stands_in_where_rows_disagree(asked, tmp_path):
     found = judging.check_fleet(asked._replace(inventory=str(tmp_path / "a.csv"), mapping=tmp_path / "m.yaml"), None, lambda _: None, None)
 
     assert {one.key: one.status for one in found.answers.each} == {"A": "supported", "B": "open", "C": "open"}
-    assert "1 cell not understood, such as `ask Jim`" in judging.render(found, "text", 100).partition("\n\n")[0]
+    assert "1 cell not recognised, such as `ask Jim`" in judging.render(found, "text", 100).partition("\n\n")[0]
 
 
 def test_each_deployment_has_a_row_with_its_answer(asked, tmp_path):

@@ -106,7 +106,7 @@ def test_the_first_page_is_for_a_board(checked):
     assert first.count("<figure>") == 1 and first.count('class="helped"') == 3
     assert OWNER in words and "<b>North" not in first + rest
     assert not re.search(r"[a-z]\.[a-z]", words.replace("machines.csv", ""))
-    assert "not understood" not in words and "Plan 9" in rest
+    assert "not recognised" not in words and "Plan 9" in rest
     assert not re.search(r">(Clusters|Deployments|deployments|All)<|\d deployments?", first + rest)
 
 

@@ -217,8 +217,8 @@ def test_a_table_of_postgresql_that_cannot_be_read_is_one_sentence_without_a_pas
             open_inventory(where)
         said.append(str(caught.value))
 
-    assert "there is no table `cmdb`" in said[0] and "cannot be reached" in said[1] and "cannot be reached" in said[2]
-    assert "no table of the postgresql database is named" in said[3]
+    assert "table `cmdb` not found" in said[0] and "cannot be reached" in said[1] and "cannot be reached" in said[2]
+    assert "no table is specified for the postgresql database" in said[3]
     assert not any(secret in one for one in said for secret in ("s3cret", "wr0ng", "p@ss", "p%40ss"))
 
 
@@ -241,8 +241,8 @@ def test_broken_lines_of_csv_are_set_aside_with_their_line(tmp_path):
     assert [(one.place.line, one.reason) for one in report.set_aside] == [
         (3, "too few columns"),
         (4, "too many columns"),
-        (5, "a quote that does not end where the column ends"),
-        (6, "characters that are not of the encoding of the file"),
+        (5, "a quote that is not closed at the end of the cell"),
+        (6, "characters that are invalid in the file's encoding"),
     ]
     assert [(one.text, one.rows) for one in report.unknown_names] == [("no idea", 1)]
 
@@ -292,12 +292,12 @@ BAD_FILES = {
     "empty.csv": (b"", "the file is empty"),
     "empty.parquet": (b"", "the file is empty"),
     "empty.jsonl": (b"\n \n", "the file is empty"),
-    "twice.csv": (b"id,sw,id\n1,mscs,1\n", "the column `id` stands twice in the header"),
+    "twice.csv": (b"id,sw,id\n1,mscs,1\n", "the column `id` appears twice in the header"),
     "binary.csv": (b"id,sw\0\n1,mscs\n", "is not UTF-8 text"),
-    "missing.csv": (b"id,sv,sp\n1,mscs,1\n", "the mapping names the column `sw`, which is not there"),
-    "missing.jsonl": (b'{"id": 1, "sp": 1}\n', "the mapping names the column `sw`, which is not there"),
+    "missing.csv": (b"id,sv,sp\n1,mscs,1\n", "the mapping refers to the column `sw`, which does not exist"),
+    "missing.jsonl": (b'{"id": 1, "sp": 1}\n', "the mapping refers to the column `sw`, which does not exist"),
     "cut.json": (b'{\n "result": [\n  {"id": 1},', "not valid JSON"),
-    "list.jsonl": (b'[{"id": 1}]', "one JSON list, not one object a line"),
+    "list.jsonl": (b'[{"id": 1}]', "a single JSON list, not one object per line"),
     "cut.jsonl.gz": (gzip.compress(b'{"id": 1, "sw": "mscs", "sp": 1}\n' * 10_000)[:100], "the file cannot be read"),
     "cut.csv.gz": (
         gzip.compress(b"".join(b"id,sw,sp\n" + b"%d,mscs,1\n" % n for n in range(300_000)))[:400_000],
@@ -336,12 +336,12 @@ def test_a_database_that_cannot_be_read_is_one_sentence(tmp_path, kind):
     where = file_of(tmp_path, f"a.{kind}", b"this is no database at all" * 100)
     with pytest.raises(InventoryError, match="cannot be read as"):
         open_inventory(f"{kind}:{where}#t")
-    with pytest.raises(UsageError, match="there is no file"):
+    with pytest.raises(UsageError, match=r"file `.*` not found"):
         open_inventory(f"{kind}:{where}x#t")
-    with pytest.raises(UsageError, match="no table of the"):
+    with pytest.raises(UsageError, match="no table is specified"):
         open_inventory(f"{kind}:{where}")
     good = written(tmp_path, kind, [{"id": "1"}])
-    with pytest.raises(InventoryError, match="there is no table `j`"):
+    with pytest.raises(InventoryError, match="table `j` not found"):
         open_inventory(good.removesuffix("i") + "j")
 
 
@@ -358,9 +358,9 @@ def test_an_inventory_that_is_not_there_is_wrong_use(tmp_path, monkeypatch, wher
     ("column", "said"),
     [
         (pyarrow.array([1.5, None]), None),
-        (pyarrow.array([[1], [2]]), "is of the type list<"),
-        (pyarrow.array([b"a", b"b"]), "is of the type binary"),
-        (pyarrow.array([True, False]), "is of the type bool"),
+        (pyarrow.array([[1], [2]]), "has the type list<"),
+        (pyarrow.array([b"a", b"b"]), "has the type binary"),
+        (pyarrow.array([True, False]), "has the type bool"),
         (pyarrow.array([1.0, None]), None),
         (pyarrow.array([1, 2], pyarrow.uint8()), None),
     ],
@@ -436,7 +436,7 @@ def test_several_files_are_one_inventory_and_others_are_named(tmp_path):
     assert [row["key"] for row in rows] == ["1", "2"] and [Path(name).name for name in report.files_ignored] == ["readme.txt"]
 
     file_of(tmp_path, "c.csv", b"id,sp\n3,1\n")
-    with pytest.raises(InventoryError, match=r"c\.csv: the mapping names the column `sw`"):
+    with pytest.raises(InventoryError, match=r"c\.csv: the mapping refers to the column `sw`"):
         read(str(tmp_path / "*.csv"), SIMPLE)
 
 

@@ -161,7 +161,7 @@ def test_a_disk_without_room_is_one_sentence(tmp_path):
     room.mkdir()
     taken = []
     with (
-        pytest.raises(InventoryError, match="not enough memory and room on the disk"),
+        pytest.raises(InventoryError, match="not enough memory or disk space"),
         open_inventory(str(tmp_path / "a.parquet"), workspace=Workspace(16, room, 1)) as opened,
     ):
         taken += Fleet(opened, read_mapping(MAPPINGS["nodes"], "m.yaml"))

@@ -27,7 +27,7 @@ EXPORTS = {
         f"A1,poweredOn,False,a1.x.example,D,PROD,esx1,{OLD},{NEW.format(2019)}\n"
         f"A2,poweredOff,False,,D,PROD,esx1,{NEW.format(2022)},\n",
         {"A1": {"A1": "windows-server-2019"}, "A2": {"A2": "windows-server-2022"}},
-        ("no column names the cluster: each machine is judged alone", "# clusters: {file: FILE.csv"),
+        ("no cluster column found: each machine is checked on its own", "# clusters: {file: FILE.csv"),
     ),
     "Configuration Manager": (
         "Servers,,,\n,,,\nNetbios_Name0,Operating_System_Name_and0,Build01,Cluster0\n"
@@ -63,7 +63,7 @@ EXPORTS = {
         "#TYPE Selected\nName,DeviceOS,DeviceOSBuild,ClusterName\nA1,Microsoft Windows NT Server 10.0,10.0.20348.2340,A\n"
         "B,RHEL 8,,NULL\nC,RHEL 9,,NULL\nD,RHEL 9,,\n",
         {"A": {"A1": "windows-server-2022"}, "B": {"B": "rhel-8"}, "C": {"C": "rhel-9"}, "D": {"D": "rhel-9"}},
-        ("without_key: alone", "3 rows without one"),
+        ("without_key: alone", "3 rows without a cluster"),
     ),
     "GLPI in Portuguese": (
         "Nome;Sistema operacional - Nome;Sistema operacional - Versão;Clusters - Nome;\na;Ubuntu;22.04.3 LTS;C4;\n",

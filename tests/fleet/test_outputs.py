@@ -87,7 +87,7 @@ def as_joined(value):
 
 
 def promised(kind: str, table: pyarrow.Table) -> list[dict]:
-    """The rows as a kind can hold them (docs/fleets.md)."""
+    """The rows as a kind can hold them (docs/fleet-outputs.md)."""
     rows = table.to_pylist()
     for row in rows:
         if kind.startswith("csv") or kind == "sqlite":
@@ -138,7 +138,7 @@ def output(request, tmp_path):
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "ndjson.gz", *DATABASES])
 def test_what_is_written_is_what_is_read(kind, request):
-    """Rows of any texts, NULLs and lists come back as written, as far as `docs/fleets.md` says that the kind can hold the difference."""
+    """Rows of any texts, NULLs and lists come back as written, as far as `docs/fleet-outputs.md` says that the kind can hold the difference."""
     server = request.getfixturevalue("server") if kind == "postgresql" else None
     database = server.new_database() if server else ""
 
@@ -431,7 +431,7 @@ def small_disk(tmp_path) -> Iterator[Path]:
 def test_a_full_disk_is_told(kind, small_disk, writing):
     """On a disk that is too small for the output: one sentence, and the disk is empty again."""
     _, said, _ = writing(named(kind, small_disk))
-    assert "cannot be written: the disk is full\nhint: nothing was written, and what was there before is as it was" in said
+    assert "cannot be written: the disk is full\nhint: nothing was written; existing data is unchanged" in said
     assert len(said.splitlines()) == 2
     assert list(small_disk.iterdir()) == []
 
@@ -440,7 +440,7 @@ def test_a_full_folder_for_temporary_files_is_told(small_disk, writing, output):
     """Rows for a database wait in the folder for temporary files: where it is full, a sentence names it, and there is no database."""
     place = output("sqlite")
     _, said, _ = writing(place, room=str(small_disk))
-    assert f"{small_disk}: the rows cannot wait in the folder for temporary files, which TMPDIR names: the disk is full\nhint: " in said
+    assert f"{small_disk}: cannot write the rows to the temporary folder (TMPDIR): the disk is full\nhint: " in said
     assert list(small_disk.iterdir()) == list(folder_of(place).iterdir()) == []
 
 
@@ -454,7 +454,7 @@ def test_a_place_that_cannot_be_written_is_told_at_once(kind, tmp_path):
     there = tmp_path / "there"
     there.mkdir()
     (there / f"out.{'db' if kind in DATABASES else kind}").mkdir()
-    for folder, part in ((tmp_path / "none", "there is no folder"), (there, "directory"), (tmp_path / "file", "folder"), (loop, "links")):
+    for folder, part in ((tmp_path / "none", "does not exist"), (there, "directory"), (tmp_path / "file", "folder"), (loop, "links")):
         with pytest.raises(OutputError, match=part) as told, open_output(named(kind, folder), SCHEMA):
             pytest.fail("was opened")
         assert told.value.place is not None and told.value.hint
@@ -516,7 +516,7 @@ def test_a_table_that_is_there_is_nobodys_to_overwrite(kind, output, server):
     place = output(kind)
     write(place, rows_of(5))
     with (
-        pytest.raises(OutputError, match="there is a table of that name already, and it holds rows\nhint: name another") as told,
+        pytest.raises(OutputError, match="the table already exists and is not empty\nhint: specify another") as told,
         open_output(place, SCHEMA),
     ):
         pytest.fail("was opened")
@@ -525,13 +525,13 @@ def test_a_table_that_is_there_is_nobodys_to_overwrite(kind, output, server):
 
     run(kind, place, server, "DELETE FROM out")
     other = pyarrow.schema([("key", pyarrow.string())])
-    with pytest.raises(OutputError, match="with other columns"):
+    with pytest.raises(OutputError, match="with different columns"):
         write(place, schema=other)
     write(place, rows_of(7))
     assert read(kind, place, server) == promised(kind, rows_of(7))
 
     run(kind, place, server, "CREATE VIEW seen AS SELECT * FROM out WHERE key IS NULL")
-    with pytest.raises(OutputError, match="it is no table"):
+    with pytest.raises(OutputError, match="is not a table"):
         write(place.replace("#out", "#seen"))
 
 
@@ -549,7 +549,7 @@ def run(kind: str, place: str, server: Server, statement: str) -> None:
 def test_a_table_that_came_meanwhile_is_not_touched(kind, output, server):
     """A table, or a database, that somebody made while the rows were found is left as it is, and the sentence says so."""
     place = output(kind)
-    with pytest.raises(OutputError, match="already, with other columns"), open_output(place, SCHEMA) as opened:
+    with pytest.raises(OutputError, match="already exists with different columns"), open_output(place, SCHEMA) as opened:
         opened.write(rows_of(3))
         run(kind, place, server, "CREATE TABLE out (word text)")
         run(kind, place, server, "INSERT INTO out VALUES ('theirs')")
@@ -610,12 +610,12 @@ def test_what_is_no_database_is_told(output):
         ("mysql://{}/d#t", "ending"),
         ("duckdb:out.db", "no table"),
         ("sqlite:#t", "no table"),
-        ("sqlite:out.db#a.b.c", "names no table"),
-        ("duckdb:out.db#.t", "names no table"),
+        ("sqlite:out.db#a.b.c", "is not a valid table name"),
+        ("duckdb:out.db#.t", "is not a valid table name"),
         ("sqlite:out.db#other.t", "no schema"),
         ("duckdb:out.db#other.t", "no schema"),
         ("postgresql://{}/d", "no table"),
-        ("postgresql://{}/d#" + "t" * 64, "at most 63 bytes"),
+        ("postgresql://{}/d#" + "t" * 64, "limited to 63 bytes"),
     ],
 )
 def test_what_names_no_output_is_wrong_use(where, part, tmp_path, monkeypatch, nobody):
@@ -633,13 +633,13 @@ def test_what_postgresql_cannot_hold_is_told(server):
     url = server.new_database()
     database = url.rpartition("/")[2]
     rows = pyarrow.Table.from_pylist([dict.fromkeys(SCHEMA.names) | {"key": "a\x00b"}], SCHEMA)
-    with pytest.raises(OutputError, match=r"the character NUL.*\nhint: nothing was written"):
+    with pytest.raises(OutputError, match=r"a NUL character.*\nhint: nothing was written"):
         write(f"{url}#out", rows)
-    with pytest.raises(OutputError, match="no such schema"):
+    with pytest.raises(OutputError, match="schema does not exist"):
         write(f"{url}#none.out", rows)
     server.execute("CREATE ROLE guest LOGIN PASSWORD 'guest'")
     guest = url.replace(url.partition("//")[2].partition("@")[0], "guest:guest")
-    with pytest.raises(OutputError, match="does not let this user make the table"):
+    with pytest.raises(OutputError, match="not allowed to create the table"):
         write(f"{guest}#out")
     with pytest.raises(OutputError, match="cannot be reached") as told:
         write(f"{guest.replace('guest:guest', 'guest:hush')}#out")
@@ -663,7 +663,10 @@ def test_a_server_that_goes_away_is_told(server):
 
     ender = threading.Thread(target=end)
     try:
-        with pytest.raises(OutputError, match=r"went away in the middle\nhint: nothing"), open_output(f"{url}#out", SCHEMA) as opened:
+        with (
+            pytest.raises(OutputError, match=r"connection to the server was lost\nhint: nothing"),
+            open_output(f"{url}#out", SCHEMA) as opened,
+        ):
             for first in range(0, 400_000, 100_000):
                 opened.write(rows_of(100_000, first))
             ender.start()
@@ -685,7 +688,7 @@ def test_the_command_writes_a_table(command, tmp_path):
     assert not (tmp_path / "o.db").exists()
     line = ("fleet", "check", tmp_path / "i.csv", "--mapping", tmp_path / "m.yaml", "--document", "KB810986", "--exit-zero", "-o", place)
     over = command(*line[:-1], tmp_path / "i.csv")
-    assert over.returncode == 2 and "is a file of the inventory" in over.stderr
+    assert over.returncode == 2 and "is part of the inventory" in over.stderr
     assert (tmp_path / "i.csv").read_text().startswith("id,service")
     done = command(*line)
     assert done.returncode == 0, done.stderr
@@ -722,5 +725,5 @@ def test_a_csv_for_a_spreadsheet_has_a_mark_and_no_formula(tmp_path):
     assert [one for one, _, _ in cells] == ["'=1+1", "'@SUM(1)", "'+1", "'-1", "'\t=1", "a=1", "", "", "München"]
     assert {one for _, _, one in cells} == {"-1"}
     assert plain.decode().splitlines()[1] == "=1+1,=1+1,-1"
-    with pytest.raises(UsageError, match="not clear"), open_output("spreadsheet:a.parquet", rows.schema):
+    with pytest.raises(UsageError, match="cannot tell the format"), open_output("spreadsheet:a.parquet", rows.schema):
         pass

@@ -101,7 +101,7 @@ def test_what_nothing_meets_is_named(inventory):
     assert found.deployments["no way"] > 0
     assert sum(one.deployments for one in found.blocked) == found.deployments["no way"]
     assert all(set(one.clauses) <= set(found.says) and one.clauses for one in found.blocked)
-    assert "What no plan can change" in render(found, "text", 80)
+    assert "Blockers that no plan can fix" in render(found, "text", 80)
 
 
 def test_where_nobody_knows_what_runs_nothing_is_planned(inventory, tmp_path):
@@ -118,7 +118,7 @@ def test_where_nobody_knows_what_runs_nothing_is_planned(inventory, tmp_path):
     assert found.deployments["not known"] == found.planned > 0
     assert all(json.loads(line)["changes"] is None for line in out.read_text().splitlines())
     text = " ".join(render(found, "text", 80).split())
-    assert f"For {found.planned} it depends on a question" in text and "Which operating system" in text
+    assert f"For {found.planned}, the plan depends on a question" in text and "Which operating system" in text
     assert {"field": "nodes.os.release", "deployments": found.planned} in json.loads(render(found, "json", 80))["find_out_first"]
 
 

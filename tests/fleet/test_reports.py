@@ -20,6 +20,7 @@ from hypothesis import given, settings
 import fleet_answers
 from fleet_answers import HOSTILE_TEXTS, NO_DEPLOYMENT, NO_ISSUER, checks, diffs, forecasts, hostile
 from html_page import Page
+from supportable.answer.sentences import day_in_words
 from supportable.errors import SupportableError
 from supportable.fleet.reports import diff_text, forecast_text, ics
 from supportable.fleet.reports import html as fleet_html
@@ -198,7 +199,7 @@ def numbers_of_forecast(found: FleetForecast) -> set[str]:
     turns = [turn for one in found.issuers for turn in one.turns]
     counts += [move.deployments for turn in turns for move in turn.moves] + [turn.falling for turn in turns]
     counts += [reason.deployments for turn in turns for reason in (*turn.falls_because, *turn.others_because)]
-    return {number(count) for count in counts if count} | {turn.day for turn in turns}
+    return {number(count) for count in counts if count} | {day_in_words(turn.day) for turn in turns}
 
 
 def numbers_of_diff(found: FleetDiff) -> set[str]:
@@ -285,20 +286,20 @@ def test_text_names_the_largest_groups():
     words = made(REAL[0], 1)
 
     assert "By customer\n" in words and "By workload.product\n" in words
-    assert "Fabrikam:" in words and "not known: 44 049 full" in " ".join(words.split())
+    assert "Fabrikam:" in words and "unknown: 44 049 full" in " ".join(words.split())
     assert "in 25 other groups:" in words
 
 
 def test_nothing_is_said_where_nothing_is():
     """An inventory without a deployment, and a run without packs, read as what they are, in every form."""
     for found in NO_ISSUER:
-        assert "No pack was asked." in Page(made(found, 0)).text and "No pack was asked." in made(found, 1)
+        assert "No policy pack was selected." in Page(made(found, 0)).text and "No policy pack was selected." in made(found, 1)
         assert json.loads(made(found, 2))["issuers"] == []
     check, forecast, diff = NO_DEPLOYMENT
     still = REAL[1]._replace(issuers=REAL[1].issuers[2:])
-    assert "No cluster was judged" in Page(made(check, 0)).text and "no deployment was judged" in made(check, 1)
-    assert "No cluster was judged." in Page(made(forecast, 0)).text and "no deployment was judged" in made(forecast, 1)
-    assert "Nothing moves until 2034-12-31." in Page(made(still, 0)).text and "nothing moves until 2034-12-31" in made(still, 1)
+    assert "No cluster was checked" in Page(made(check, 0)).text and "no deployment was checked" in made(check, 1)
+    assert "No cluster was checked." in Page(made(forecast, 0)).text and "no deployment was checked" in made(forecast, 1)
+    assert "No changes up to 31 December 2034." in Page(made(still, 0)).text and "no changes up to 31 December 2034" in made(still, 1)
     assert "Nothing changed." in Page(made(diff, 0)).text and "nothing changed" in made(diff, 1)
 
 

@@ -119,7 +119,7 @@ def test_an_open_quote_costs_its_own_line(tmp_path):
     rows, report = read(tmp_path / "a.csv")
 
     assert len(rows) == 39 and report.rows == 40
-    assert [(one.place.line, one.reason) for one in report.set_aside] == [(13, "a quote that does not end where the column ends")]
+    assert [(one.place.line, one.reason) for one in report.set_aside] == [(13, "a quote that is not closed at the end of the cell")]
 
 
 def workbook(path: Path, merged: bool = False) -> None:
@@ -152,7 +152,7 @@ def test_a_workbook_is_read_like_its_csv(merged, clean, tmp_path):
     workbook(tmp_path / "a.xlsx", merged)
     rows, report = read(tmp_path / "a.xlsx")
 
-    assert rows == clean and report.rows_set_aside == 0 and "the rows are from the sheet `Cluster`, not `Sheet`" in report.notes[0]
+    assert rows == clean and report.rows_set_aside == 0 and "read the sheet `Cluster`; ignored `Sheet`" in report.notes[0]
 
 
 def test_a_sheet_can_be_named(clean, tmp_path):
@@ -160,7 +160,7 @@ def test_a_sheet_can_be_named(clean, tmp_path):
     workbook(tmp_path / "a.xlsx")
     assert read(tmp_path / "a.xlsx", MAPPING + "sheet: Cluster\n")[0] == clean
     assert read(tmp_path / "a.xlsx#Cluster")[0] == clean
-    with pytest.raises(InventoryError, match=r"there is no sheet `Clusters`(.|\n)*did you mean `Cluster`"):
+    with pytest.raises(InventoryError, match=r"sheet `Clusters` not found(.|\n)*did you mean `Cluster`"):
         read(tmp_path / "a.xlsx#Clusters")
 
 
@@ -171,7 +171,7 @@ def test_rows_are_left_out_where_the_mapping_says_so(tmp_path):
     found, report = read(tmp_path / "a.csv", MAPPING + "leave_out: {Status: [retired, disposed]}\n")
 
     assert [len(row["nodes"]) for row in found] == [2, 1] and all(row["nodes|complete"] for row in found)
-    assert report.reasons == (("left out, as the mapping says: `Status` is `RETIRED`", 1),)
+    assert report.reasons == (("excluded by the mapping: `Status` is `RETIRED`", 1),)
 
 
 def test_a_header_that_stands_again_and_machines_without_a_cluster_are_no_loss(clean, tmp_path):
@@ -245,4 +245,4 @@ def test_a_second_file_names_the_clusters_of_machines(tmp_path):
     alone, report = read(tmp_path / "a.csv", MAPPING.replace("key: Cluster", "key: Knoten"))
 
     assert {row["key"]: len(row["nodes"]) for row in found} == {"FS1": 2, "DB2": 1, "db2b": 1}
-    assert len(alone) == 4 and report.notes == ("each machine is judged alone, because no column names its cluster",)
+    assert len(alone) == 4 and report.notes == ("each machine is checked on its own, because no column identifies its cluster",)

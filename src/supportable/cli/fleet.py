@@ -23,6 +23,7 @@ from supportable.files.cache import cache_folder
 from supportable.files.save import save_text
 from supportable.fleet import judging, over_time
 from supportable.fleet.answered import DIFFERENT_MAX, PLANS_MAX
+from supportable.pages.numbers import many
 
 _TO_LOOK_AT = re.compile(r"(# )?(key|without_key|instance|join|leave_out|everywhere):|# dates:|names:|columns: \{| *# .*\?$|  .*, of: ")
 """The lines of a proposed mapping that somebody should confirm or answer."""
@@ -31,13 +32,13 @@ _TO_LOOK_AT = re.compile(r"(# )?(key|without_key|instance|join|leave_out|everywh
 def commands() -> Mapping[str, Command]:
     """Return the commands of `fleet`."""
     found = {
-        "init": Command("write a mapping to start from, by looking at the columns of an inventory", _init_arguments, _init),
-        "normalise": Command("write an inventory in the normal form, for a cluster to read", _normalise_arguments, _normalise),
-        "check": Command("judge every deployment of an inventory", _check_arguments, _check),
-        "diff": Command("compare two judgements: other packs, another day, another inventory", _diff_arguments, _diff),
-        "plan": Command("say what to change in which deployments, and by when", _plan_arguments, _plan),
-        "forecast": Command("show how the levels go on by the calendar, and the next drops", _forecast_arguments, _forecast),
-        "explain": Command("show the full verdict of one deployment of an inventory", _explain_arguments, _explain),
+        "init": Command("generate a starter mapping from the columns of an inventory", _init_arguments, _init),
+        "normalise": Command("convert an inventory to normalised Parquet, for example for Spark", _normalise_arguments, _normalise),
+        "check": Command("check every deployment in an inventory", _check_arguments, _check),
+        "diff": Command("compare the results for two dates, policy revisions or inventories", _diff_arguments, _diff),
+        "plan": Command("plan the changes that a fleet needs, with due dates", _plan_arguments, _plan),
+        "forecast": Command("show which deployments lose support, and when", _forecast_arguments, _forecast),
+        "explain": Command("show the full result for one deployment in an inventory", _explain_arguments, _explain),
     }
     return {name: one._replace(run=partial(_interruptible, one.run)) for name, one in found.items()}
 
@@ -59,15 +60,15 @@ def _inventory_argument(parser: argparse.ArgumentParser) -> None:
 
 
 def _mapping_argument(parser: argparse.ArgumentParser, required: bool = True) -> None:
-    without = "" if required else "; without it the inventory is Parquet in the normal form"
-    text = f"which column is which field; `supportable fleet init` writes one{without}"
+    without = "" if required else "; not needed for the output of `fleet normalise`"
+    text = f"maps columns to fields; `supportable fleet init` generates one{without}"
     parser.add_argument("--mapping", metavar="FILE", required=required, help=text)
 
 
 def _asked_arguments(parser: argparse.ArgumentParser, mapping_required: bool = True) -> None:
     _inventory_argument(parser)
     _mapping_argument(parser, mapping_required)
-    question_arguments(parser, as_of="the day the deployments are judged for (default: today)")
+    question_arguments(parser, as_of="the date to check for (default: today)")
 
 
 def _asked(options: argparse.Namespace) -> judging.Asked:
@@ -84,7 +85,7 @@ def _asked(options: argparse.Namespace) -> judging.Asked:
 
 def _init_arguments(parser: argparse.ArgumentParser) -> None:
     _inventory_argument(parser)
-    parser.add_argument("-o", "--output", metavar="FILE", help="where to write it (default: standard output)")
+    parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
     vocabulary_argument(parser)
 
 
@@ -98,7 +99,7 @@ def _init(options: argparse.Namespace) -> int:
         check = f"supportable fleet check {shlex.quote(options.inventory)} --mapping {shlex.quote(options.output)}"
         check += "".join(f" --pack {shlex.quote(pack)}" for pack in options.pack)
         asked = [f"  line {at}: {line.strip()}\n" for at, line in enumerate(text.splitlines(), 1) if _TO_LOOK_AT.match(line)]
-        print_report(f"{options.output}: a mapping to start from.\n{''.join(asked)}Read it, fill in what is open, then:\n  {check}\n")
+        print_report(f"{options.output}: starter mapping written.\n{''.join(asked)}Review and complete it, then run:\n  {check}\n")
     return MET
 
 
@@ -111,9 +112,11 @@ def _normalise_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
-        raise UsageError(f"`{options.output}` does not end in .parquet", None, "the normal form is written as one Parquet file")
+        raise UsageError(f"`{options.output}` does not end in .parquet", None, "the normalised inventory is written as one Parquet file")
     report = judging.normalise(judging.Asked(options.inventory, Path(options.mapping), packs=packs_of(options)), Path(options.output))
-    print_report(f"{options.output}: {report.deployments} deployments of {report.rows} rows; {report.rows_set_aside} rows were set aside\n")
+    print_report(
+        f"{options.output}: {many(report.deployments)} from {many(report.rows, 'row')}; {many(report.rows_set_aside, 'row')} skipped\n"
+    )
     return MET if report.deployments else NOTHING
 
 
@@ -134,32 +137,33 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
         "-o",
         "--output",
         metavar="OUT",
-        help="write a row a deployment and issuer: a file (.parquet, .csv, .jsonl or .ndjson, the texts also with .gz), or a new table: "
+        help="write one row per deployment and vendor to a file (.parquet, .csv, .jsonl or .ndjson; text formats also .gz) or a new table: "
         "duckdb:FILE#TABLE, sqlite:FILE#TABLE, postgresql://USER@HOST/DATABASE#TABLE",
     )
     parser.add_argument(
         "--answers",
         metavar="OUT",
-        help="write a row a deployment with its answer: status, findings, fixes, what to find out; to whatever -o takes",
+        help="write one row per deployment with its status, findings, fixes and open questions; same destinations as -o",
     )
     parser.add_argument(
         "--different",
         type=_different,
         default=DIFFERENT_MAX,
         metavar="N",
-        help=f"answer where at most so many deployments differ, or `all`; 0 gives the strict levels alone (default: {DIFFERENT_MAX})",
+        help="give answers for up to N distinct configurations, or `all`; "
+        f"0 reports only the support levels, without assumptions (default: {DIFFERENT_MAX})",
     )
     _full_argument(parser)
     parser.add_argument(
-        "--deciding", action="store_true", help="look for the facts that decide most, too, which takes several times as long as the rest"
+        "--deciding", action="store_true", help="also find the missing facts that would decide the most results (several times slower)"
     )
-    parser.add_argument("--format", metavar="FORMAT", default="text", help="of the summary: text, json or html (default: text)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help="the format of the summary: text, json or html (default: text)")
     parser.add_argument("--report", metavar="FILE", help="where to write the summary (default: standard output)")
-    parser.add_argument("--exit-zero", action="store_true", help="exit with 0 whatever is found")
+    parser.add_argument("--exit-zero", action="store_true", help="exit with 0 regardless of the result")
 
 
 def _full_argument(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--full", action="store_true", help="show what the documents of each issuer say, too")
+    parser.add_argument("--full", action="store_true", help="also show the results for each vendor, without assumptions")
 
 
 def _different(text: str) -> int:
@@ -172,9 +176,9 @@ def _check(options: argparse.Namespace) -> int:
     one_of(options.format, ("text", "json", "html"), "format")
     one_of(options.engine, judging.ENGINES, "engine")
     if options.engine != "spark" and (options.master or options.remote):
-        raise UsageError("`--master` and `--remote` say where Spark is", None, "they go with `--engine spark`")
+        raise UsageError("`--master` and `--remote` apply only to Spark", None, "add `--engine spark`")
     if options.master and options.remote:
-        raise UsageError("`--master` and `--remote` exclude each other", None, "a Spark Connect server knows its own master")
+        raise UsageError("`--master` and `--remote` cannot be used together", None, "a Spark Connect server has its own master")
     cache, asked = cache_folder(os.environ), _asked(options)._replace(different_max=options.different)
     if options.format == "html":
         asked = asked._replace(plans_max=PLANS_MAX)
@@ -193,33 +197,31 @@ def _check(options: argparse.Namespace) -> int:
 
 def _count(so_far: int | str) -> None:
     """Say how far it has come."""
-    progress(so_far if isinstance(so_far, str) else f"{so_far:,} deployments judged".replace(",", " "))
+    progress(so_far if isinstance(so_far, str) else f"{so_far:,} deployments checked".replace(",", " "))
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
     _asked_arguments(parser, mapping_required=False)
-    parser.add_argument("--to", metavar="LEVEL", default="full", help="the level to reach: full or limited (default: full)")
+    parser.add_argument("--to", metavar="LEVEL", default="full", help="the target support level: full or limited (default: full)")
     parser.add_argument(
         "--issuer",
         type=named.issuer,
         action="append",
         default=[],
         metavar="NAME",
-        help="reach it for this issuer (repeatable; default: all)",
+        help="plan only for this vendor (repeatable; default: all)",
     )
-    parser.add_argument(
-        "--until", metavar="DATE", help="the day on which what the plan leads to is to be supported still (default: three years on)"
-    )
+    parser.add_argument("--until", metavar="DATE", help="the date until which the result must stay supported (default: three years ahead)")
     parser.add_argument("--keep", action="append", default=[], metavar="FIELD", help="do not change this field (repeatable)")
     parser.add_argument(
-        "--allow", action="append", default=[], metavar="FIELD=VALUES", help="let this field take these values only, separated by commas"
+        "--allow", action="append", default=[], metavar="FIELD=VALUES", help="restrict this field to these comma-separated values"
     )
-    parser.add_argument("--cost", metavar="FILE", help="a model of changes and prices of your own, over the one that ships")
-    parser.add_argument("-o", "--output", metavar="OUT", help="write a row a deployment, to a file or table as `fleet check` does")
+    parser.add_argument("--cost", metavar="FILE", help="your own model of changes and costs, which overrides the built-in one")
+    parser.add_argument("-o", "--output", metavar="OUT", help="write one row per deployment to a file or table, as in `fleet check`")
     parser.add_argument(
-        "--format", metavar="FORMAT", default="text", help="text (default), json, html, or csv (the rows, in place of the summary)"
+        "--format", metavar="FORMAT", default="text", help="text (default), json, html, or csv (the rows, instead of the summary)"
     )
-    parser.add_argument("--report", metavar="FILE", help="where to write what --format asks for (default: standard output)")
+    parser.add_argument("--report", metavar="FILE", help="where to write the report (default: standard output)")
 
 
 def _plan(options: argparse.Namespace) -> int:
@@ -230,13 +232,15 @@ def _plan(options: argparse.Namespace) -> int:
     one_of(options.to, ("full", "limited"), "level to plan for")
     one_of(options.format, plan.FORMATS, "format")
     if options.format == "csv" and options.output:
-        raise UsageError("`--format csv` and `-o` both write the rows", None, "leave out one of them; `--report FILE` says where CSV goes")
+        raise UsageError(
+            "`--format csv` and `-o` both write the rows", None, "use only one of them; `--report FILE` saves the CSV to a file"
+        )
     keep = tuple(make.field_named(one) for one in options.keep)
     level, cost = Level[options.to.upper()], Path(options.cost) if options.cost else None
     wish = make.Request(level, tuple(options.issuer), keep, make.values_by_field(options.allow, keep, "--allow"), cost)
     asked, cache = _asked(options), cache_folder(os.environ)
     if options.until is not None and day(options.until) < asked.as_of:
-        raise UsageError(f"`--until {options.until}` is before {asked.as_of}", None, "a plan leads to a later day")
+        raise UsageError(f"`--until {options.until}` is before {asked.as_of}", None, "specify a later date")
     wish = wish._replace(until=options.until or "")
     if options.format == "csv":
         found, text = plan.plan_fleet_as_csv(asked, wish, _count, cache)
@@ -253,17 +257,17 @@ def _plan(options: argparse.Namespace) -> int:
 
 def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
     _asked_arguments(parser)
-    parser.add_argument("--until", metavar="DATE", required=True, help="the last day to look at")
+    parser.add_argument("--until", metavar="DATE", required=True, help="the last date of the forecast")
     _full_argument(parser)
-    parser.add_argument("--format", metavar="FORMAT", default="text", help="text (default), json, html or ics (a calendar of the drops)")
-    parser.add_argument("-o", "--output", metavar="FILE", help="where to write it (default: standard output)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help="text (default), json, html or ics (a calendar)")
+    parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
 
 
 def _forecast(options: argparse.Namespace) -> int:
     one_of(options.format, ("text", "json", "html", "ics"), "format")
     asked, until = _asked(options), day(options.until)
     if until <= asked.as_of:
-        raise UsageError(f"`{until}` is not after `{asked.as_of}`", None, "a forecast goes from `--as-of` (today) to a later day")
+        raise UsageError(f"`{until}` is not after `{asked.as_of}`", None, "`--until` must be later than `--as-of` (default: today)")
     found = over_time.forecast_fleet(asked, until, _count, cache_folder(os.environ))
     _written_or_shown(over_time.render_forecast(found, options.format, width(), options.full), options.output)
     return MET
@@ -271,20 +275,22 @@ def _forecast(options: argparse.Namespace) -> int:
 
 def _diff_arguments(parser: argparse.ArgumentParser) -> None:
     _inventory_argument(parser)
-    parser.add_argument("later", metavar="LATER", nargs="?", help="the inventory after (default: the same)")
-    parser.add_argument("--mapping", metavar="FILE", required=True, help="which column is which field")
+    parser.add_argument("later", metavar="LATER", nargs="?", help="the later inventory (default: the same)")
+    parser.add_argument("--mapping", metavar="FILE", required=True, help="maps columns to fields")
     parser.add_argument("--later-mapping", metavar="FILE", help="the mapping of LATER (default: the same)")
-    parser.add_argument("--before", action="append", default=[], metavar="PACK@REV", help="judge by this pack before (repeatable)")
-    parser.add_argument("--after", action="append", default=[], metavar="PACK@REV", help="judge by this pack after (repeatable)")
+    parser.add_argument("--before", action="append", default=[], metavar="PACK@REV", help="use this pack for the earlier side (repeatable)")
+    parser.add_argument("--after", action="append", default=[], metavar="PACK@REV", help="use this pack for the later side (repeatable)")
     parser.add_argument(
-        "--document", type=named.document, action="append", default=[], metavar="ID", help="judge by this document only (repeatable)"
+        "--document", type=named.document, action="append", default=[], metavar="ID", help="check against this document only (repeatable)"
     )
-    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="judge by this pack too, on both sides (repeatable)")
-    parser.add_argument("--as-of", metavar="DATE[..DATE]", help="the days to judge for, before and after (default: today)")
-    parser.add_argument("--known", metavar="DATE[..DATE]", help="count only what was published by then, before and after (default: today)")
+    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also use this pack, on both sides (repeatable)")
+    parser.add_argument("--as-of", metavar="DATE[..DATE]", help="the dates to check for, before and after (default: today)")
+    parser.add_argument(
+        "--known", metavar="DATE[..DATE]", help="use only policies published by these dates, before and after (default: today)"
+    )
     _full_argument(parser)
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text, json or html (default: text)")
-    parser.add_argument("-o", "--output", metavar="FILE", help="where to write it (default: standard output)")
+    parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
 
 
 def _diff(options: argparse.Namespace) -> int:
@@ -305,7 +311,9 @@ def _diff(options: argparse.Namespace) -> int:
     ]
     if sides[0] == sides[1] and options.before == options.after:
         raise UsageError(
-            "both sides are the same", None, "name another inventory, `--before` or `--after PACK@REV`, or two days (`--as-of DATE..DATE`)"
+            "both sides are the same",
+            None,
+            "specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)",
         )
     found = over_time.diff_fleets(sides[0], sides[1], options.before, options.after, _count)
     _written_or_shown(over_time.render_diff(found, options.format, width(), options.full), options.output)

@@ -90,7 +90,7 @@ def fleet_actions(answering: Answering, question: Question, topics: Sequence[str
     def planning() -> Planning:
         from supportable.plan.make import Planning, Request
 
-        say("planning the actions that help most")
+        say("planning the top actions")
         return Planning(Request(reasons=False), question, topics=topics)
 
     def planner(kind: int, answer: Answer) -> Work | None:

@@ -36,21 +36,25 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     came = [one.text for one in after.findings if one.text not in {other.text for other in before.findings}]
     went = [one.text for one in before.findings if one.text not in {other.text for other in after.findings}]
     hoped = {one.text for one in before.findings if one.unless} - {one.text for one in before.findings if not one.unless}
-    came += [f"{one.text} No extension covers it now." for one in after.findings if one.text in hoped and not one.unless]
+    came += [f"{one.text} Extended support no longer covers it." for one in after.findings if one.text in hoped and not one.unless]
     certain_before, certain_after = ({one.text for one in answer.findings if not one.unless} for answer in (before, after))
     if came and certain_after < certain_before and went:
         # An upgrade to a release that has ended too, but for which an extension is on sale.
-        return "better", f"No longer: {went[0]} Now: {came[0]}"
+        return "better", f"Resolved: {went[0]} Now: {came[0]}"
     if before.status == after.status:
-        return ("worse", came[0]) if came else ("better", f"No longer: {went[0]}") if went else None
+        return ("worse", came[0]) if came else ("better", f"Resolved: {went[0]}") if went else None
     if after.status in (OPEN, NOT_COVERED):
         asked = after.questions[0].text if after.questions else next(iter(after.not_covered), after.headline)
         return ("worse", came[0]) if came else ("open", asked)
     worse = _KNOWN[after.status] > _KNOWN.get(before.status, 0)
     if worse:
         return "worse", came[0] if came else _stands(after)
-    return "better", f"No longer: {went[0]}" if went else _stands(after)
+    return "better", f"Resolved: {went[0]}" if went else _stands(after)
 
 
 def _stands(answer: Answer) -> str:
-    return answer.findings[0].text if answer.findings else {SUPPORTED: "Supported.", OPEN: "Open."}.get(answer.status, "Not covered.")
+    return (
+        answer.findings[0].text
+        if answer.findings
+        else {SUPPORTED: "Supported.", OPEN: "More information needed."}.get(answer.status, "Not covered.")
+    )

@@ -134,7 +134,7 @@ def check_fleet(
         if passing is not None and writer is not None:
             _write_rows(passing, writer, judges, asked.searches, on_progress)
         if asked.alone:
-            on_progress("looking for facts that decide alone")
+            on_progress("looking for single facts that decide a result")
         issuers = tuple(summary_of(one.issuer, one.counted() if asked.alone else one.added_up()) for one in judges)
         found = answering.found(on_progress) if answering is not None else None
         if answering is not None and answer_writer is not None:
@@ -167,7 +167,7 @@ def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], passing: JudgedRows 
 
 def _write_rows(passing: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
     """Write the rows that were kept, each with what decides it as far as that is searched for."""
-    on_progress("looking for what decides the most frequent of the undecided")
+    on_progress("looking for the facts that decide the most common undecided results")
     decided_by = [judge.undecided.search(searches) for judge in judges]
     on_progress("writing the rows")
     for place, rows in passing.read():
@@ -269,7 +269,7 @@ def explain_key(asked: Asked, key: str, cache: Path | None) -> Judgement:
                     deployment=deployment, verdicts=judge_deployment(deployment, compiled), as_of=asked.as_of, known=asked.known
                 )
                 return made if asked.documents else made._replace(answer=answer_of(made))
-    raise UsageError(f"no deployment has the key `{key}`", None, "keys stand in the column that the mapping names as `key`")
+    raise UsageError(f"no deployment has the key `{key}`", None, "keys come from the column that the mapping specifies as `key`")
 
 
 def start_mapping(where: str) -> str:
@@ -307,7 +307,7 @@ def answering_for(asked: Asked, compiled: Sequence[Compiled], each: bool) -> Ans
     """Return what answers for a fleet: for `each` deployment, however many differ, where the rows are asked for."""
     if asked.documents:
         if each:
-            raise UsageError("one document gives no answers", None, "leave out `--document`, or `--answers`")
+            raise UsageError("`--answers` cannot be used with `--document`", None, "use only one of them")
         return None
     if each:
         return Answering(compiled, asked.as_of, keys_max=sys.maxsize, different_max=sys.maxsize)
@@ -326,7 +326,8 @@ def why_unanswered(asked: Asked, answering: Answering | None) -> str | None:
     """Return why a fleet has no answers, where that is not what was asked for."""
     if answering is None or not answering.too_many or not asked.different_max:
         return None
-    return f"More than {number(asked.different_max)} clusters differ, so only what is certain is counted; `--different all` answers each."
+    limit = number(asked.different_max)
+    return f"More than {limit} clusters differ, so only definite results are counted. Use `--different all` to get an answer for each."
 
 
 @contextmanager
@@ -360,7 +361,9 @@ def refuse_itself(fleet: Fleet | NormalFleet, output: str | Path | None) -> None
     files = fleet.files if isinstance(fleet, NormalFleet) else [source.place.file for source in fleet.inventory.sources]
     for file in files:
         if Path(file).exists() and Path(file).samefile(output):
-            raise UsageError(f"`{output}` is a file of the inventory, which would be lost", None, "name another file; nothing was written")
+            raise UsageError(
+                f"`{output}` is part of the inventory and would be overwritten", None, "specify another file; nothing was written"
+            )
 
 
 def render(found: FleetCheck, form: str, width: int, full: bool = False) -> str:

@@ -75,7 +75,7 @@ def check_fleet(
         issuers = tuple(judging.summary_of(judge.issuer, found) for judge, found in zip(judges, counted, strict=True))
         deployments = sum(issuers[0].levels.values()) if issuers else 0
         if issuers and report is not None and deployments != report.deployments:
-            lost = f"Spark judged {deployments} of {report.deployments} deployments"
+            lost = f"Spark checked only {deployments} of {report.deployments} deployments"
             raise EngineError(lost, Place(asked.inventory), "nothing was written; use a newer Spark, or `--engine tables`")
         if out is not None:
             decided_by = [judge.undecided.search(asked.searches) for judge in judges]
@@ -127,9 +127,9 @@ def _address(output: str, cluster: Cluster) -> str:
         return output
     path = Path(output).absolute()
     if path.exists():
-        raise EngineError("it is there already", Place(output), "Spark writes a folder of files; name one that is not there yet")
+        raise EngineError("the output already exists", Place(output), "Spark writes a folder of files; specify one that does not exist yet")
     if not path.parent.is_dir():
-        raise EngineError("the folder around it is not there", Place(output), "nothing was written")
+        raise EngineError("the parent folder does not exist", Place(output), "nothing was written")
     return path.as_uri()
 
 

@@ -183,7 +183,7 @@ def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[
     chosen = [named_pack(one) for one in named]
     replaced = {one.id for one in chosen}
     packs = narrowed([*(one for one in whole if one.id not in replaced), *chosen], documents)
-    return packs, ", ".join(f"{one} (revision {pack.revision})" for one, pack in zip(named, chosen, strict=True)) or "the packs that ship"
+    return packs, ", ".join(f"{one} (revision {pack.revision})" for one, pack in zip(named, chosen, strict=True)) or "the built-in packs"
 
 
 ROWS_COMPARED = 1_000_000

@@ -83,7 +83,7 @@ def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> 
     deployment = deployment_of_row(row, source)
     doubts: dict[str | None, dict[str, Fact]] = {}
     for name in sorted({name for name in (row.get(DOUBTS) or "").split() if name in FIELDS}):
-        doubts.setdefault(FIELDS[name].listing, {})[name] = Unknown(f"{DISAGREE}: rows of the inventory differ, or were not understood")
+        doubts.setdefault(FIELDS[name].listing, {})[name] = Unknown(f"{DISAGREE}: rows of the inventory differ or were not recognised")
     if systems := [mark.partition("=")[2].replace("_", " ") for mark in (row.get(DOUBTS) or "").split() if "=" in mark]:
         doubts.setdefault("nodes", {})[SYSTEM] = Unknown(f"the inventory names {', '.join(systems)}", (source or Source("inventory"),))
     listings = {

@@ -25,7 +25,7 @@ class Group(NamedTuple):
 GROUPS_SHOWN = 20
 
 
-LEVEL_WORDS = {"silent": "the documents say nothing"}
+LEVEL_WORDS = {"silent": "not covered", "not there": "not listed"}
 """Levels that a reader would not understand as they are called."""
 
 
@@ -48,9 +48,9 @@ def levels_in_words(levels: Mapping[str, int]) -> str:
     """Return how many deployments are counted as what.
 
     >>> levels_in_words({"full": 1200, "silent": 1})
-    '1 200 full, 1 silent'
+    '1 200 full, 1 not covered'
     """
-    return ", ".join(f"{number(count)} {level}" for level, count in by_level(levels)) or "no deployments"
+    return ", ".join(f"{number(count)} {level_words(level)}" for level, count in by_level(levels)) or "no deployments"
 
 
 def added_up(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:

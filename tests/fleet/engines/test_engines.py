@@ -271,10 +271,10 @@ def test_an_output_that_is_there_is_kept(asked, spark, connect_address, inventor
     [
         (("--engine", "spork"), {}, "did you mean `spark`"),
         (("--master", "local[2]"), {}, "--engine spark"),
-        (("--engine", "spark", "--master", "local[2]", "--remote", "sc://{}"), {}, "exclude each other"),
+        (("--engine", "spark", "--master", "local[2]", "--remote", "sc://{}"), {}, "cannot be used together"),
         (("--engine", "spark"), {"PATH": "/nowhere", "JAVA_HOME": ""}, "Java"),
-        (("--engine", "spark", "--remote", "sc://{}"), {}, "nobody answers"),
-        (("--engine", "spark", "--master", "spark://{}"), {}, "nobody answers"),
+        (("--engine", "spark", "--remote", "sc://{}"), {}, "cannot connect"),
+        (("--engine", "spark", "--master", "spark://{}"), {}, "cannot connect"),
         (("--engine", "spark", "--master", "no such master"), {}, "no such master"),
         (("--engine", "spark", "--remote", "http://{}"), {}, "http://127.0.0.1"),
         (("--engine", "spark", "-o", "out.xlsx"), {}, "ending"),
@@ -300,7 +300,7 @@ def test_a_server_that_says_nothing_is_given_up(monkeypatch):
     monkeypatch.setattr(spark_session, "SECONDS_TO_ANSWER", 1.0)
     with (
         socket.create_server(("127.0.0.1", 0)) as silent,
-        pytest.raises(EngineError, match="does not answer as a Spark Connect server") as told,
+        pytest.raises(EngineError, match="did not respond as a Spark Connect server") as told,
     ):
         spark_session.session_of(remote=f"sc://127.0.0.1:{silent.getsockname()[1]}")
 
@@ -323,7 +323,7 @@ def test_the_normal_form_is_written_whole_or_not_at_all(inventory, command, tmp_
 
 def test_an_inventory_without_a_mapping_must_be_in_the_normal_form(inventory):
     """The hint names `--mapping`."""
-    with pytest.raises(SupportableError, match="a mapping has to say") as raised:
+    with pytest.raises(SupportableError, match="needs a mapping") as raised:
         check_fleet(Asked(str(inventory[0]), judging.NORMAL), None, lambda _: None, None)
 
     assert "--mapping" in str(raised.value)

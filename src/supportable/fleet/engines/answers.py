@@ -118,7 +118,7 @@ class Answering:
             self._answered.append(batch)
             for row in (row for at in range(0, batch.num_rows, 64) for row in batch.slice(at, 64).to_pylist()):
                 if len(self._answers) % 50 == 0:
-                    on_progress(f"{number(len(self._answers))} of {number(len(self._alike))} different clusters answered")
+                    on_progress(f"{number(len(self._answers))} of {number(len(self._alike))} distinct configurations checked")
                 answer = self._answer(doubted_deployment(row))
                 self._answers.append(Answer._make(once.setdefault(part, part) for part in answer))
         return self._answers

@@ -70,7 +70,7 @@ def table_of(deployments: Iterable[Deployment], schema: pa.Schema | None = None)
 def columns_of(schema: pa.Schema, place: str) -> Columns:
     """Return which columns of the normal form a table has; raise `EngineError` where one has another type."""
     if KEY not in schema.names:
-        raise EngineError(f"there is no column `{KEY}`", Place(place), "each row needs the key of its deployment")
+        raise EngineError(f"the column `{KEY}` is missing", Place(place), "each row needs the key of its deployment")
     if DOUBTS in schema.names:
         _check(DOUBTS, pa.string(), schema.field(DOUBTS).type, place)
     whole, items = {KEY}, {}
@@ -90,7 +90,7 @@ def _members(wanted: Any, found: pa.DataType, place: str) -> frozenset[str]:
     is_list = pa.types.is_list(found) or pa.types.is_large_list(found)
     if not is_list or not pa.types.is_struct(found.value_type):
         raise EngineError(
-            f"column `{wanted.name}` is not a list of structs", Place(place), "one struct an item, with `name` and its fields"
+            f"column `{wanted.name}` is not a list of structs", Place(place), "use one struct per item, with `name` and its fields"
         )
     members = {one.name: one.type for one in found.value_type}
     for one in wanted.type.value_type:
@@ -110,10 +110,8 @@ def _check(name: str, wanted: pa.DataType, found: pa.DataType, place: str) -> No
         else pa.types.is_string(found) or pa.types.is_large_string(found) or pa.types.is_string_view(found)
     )
     if not fits:
-        words = (
-            _WORDS.get(FIELDS[name].kind, "texts") if name in FIELDS else "texts" if name in (KEY, DOUBTS, "name") else _WORDS["boolean"]
-        )
-        raise EngineError(f"column `{name}` holds {found}, not {words}", Place(place), "say in the mapping how its values are written")
+        words = _WORDS.get(FIELDS[name].kind, "text") if name in FIELDS else "text" if name in (KEY, DOUBTS, "name") else _WORDS["boolean"]
+        raise EngineError(f"column `{name}` holds {found}, not {words}", Place(place), "use a mapping to convert its values")
 
 
 class Result(NamedTuple):

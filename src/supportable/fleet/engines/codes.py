@@ -60,9 +60,7 @@ def _numbers(array: Any, kind: Any) -> NDArray[Any]:
 
 
 def _wrong_type(name: str, found: Any, kind: str) -> EngineError:
-    return EngineError(
-        f"column `{name}` holds `{found}`, not {_WRITTEN.get(kind, 'texts')}", None, "map it to the field's own kind of value"
-    )
+    return EngineError(f"column `{name}` holds `{found}`, not {_WRITTEN.get(kind, 'text')}", None, "convert it to the type of the field")
 
 
 class Coder:

@@ -117,7 +117,7 @@ def explain_errors(place: str) -> Iterator[None]:
     try:
         yield
     except duckdb.OutOfMemoryException:
-        raise EngineError("the engine ran out of memory, and of room to put it aside", Place(place), "allow it more memory") from None
+        raise EngineError("the engine ran out of memory and temporary disk space", Place(place), "give it more memory") from None
     except (duckdb.Error, pa.ArrowException) as error:
         first = str(error).splitlines()[0] if str(error) else type(error).__name__
-        raise EngineError(f"the engine cannot read it: {first}", Place(place)) from None
+        raise EngineError(f"the engine cannot read the input: {first}", Place(place)) from None

@@ -12,7 +12,7 @@ from typing import Any
 
 from supportable.answer.coverage import Judged, is_life_cycle
 from supportable.answer.endings import Ending, LifeCycles, life_cycles_of
-from supportable.answer.ends import NEVER, End, what_ends
+from supportable.answer.ends import NEVER, End, release_name
 from supportable.answer.findings import failures, matrices_of
 from supportable.answer.ground import ground_of
 from supportable.answer.parts import Problem
@@ -139,6 +139,6 @@ def _extensions(judgement: Judgement) -> Iterator[Ending]:
     strict = ground.run(ground.known)
     for failure in failures(ground.known, [one for one in strict if one.code == FALSE and ground.counts(one)], strict):
         for selling in (one for one in strict if failure.bought and one.clause.offer is failure.offer):
-            day, text = _last_day_sold(selling, ground.known), what_ends(End("", None), failure.judged, ground.known)
-            if day is not None and text is not None and failure.offer is not None:
-                yield Ending(day, text.removesuffix("support") + failure.offer.name)
+            day, release = _last_day_sold(selling, ground.known), release_name(End("", None), failure.judged, ground.known)
+            if day is not None and release is not None and failure.offer is not None:
+                yield Ending(day, f"{release[1]} leaves {failure.offer.name}")

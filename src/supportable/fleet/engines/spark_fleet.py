@@ -141,7 +141,7 @@ def _mapped(
 
         def run(batches: Iterable[Any]) -> Iterator[Any]:
             if version("supportable") != ours:
-                raise EngineError(f"an executor has supportable {version('supportable')}, and this machine {ours}")
+                raise EngineError(f"an executor has supportable {version('supportable')}, but this machine has {ours}")
             # An executor knows only the fields and topics that ship.
             vocabulary.add(vocabularies)
             yield from work(_judges(sent), (with_derived(_checked(batch.rename_columns(names))) for batch in batches))
@@ -158,7 +158,7 @@ def _judges(sent: bytes) -> list[IssuerJudge]:
 def _checked(batch: Any) -> Any:
     without = batch.column(KEY).null_count
     if without:
-        raise EngineError(f"{without} rows have no key, and each row needs the key of its deployment")
+        raise EngineError(f"{without} rows have no key; each row needs the key of its deployment")
     return batch
 
 
@@ -182,7 +182,7 @@ def format_of(out: str) -> str:
     """Return the format in which an output is written, by its ending; raise `UsageError` for one that nobody knows."""
     found = FORMATS.get(Path(urlsplit(out).path).suffix.lower())
     if found is None:
-        raise UsageError(f"the format of `{out}` is not clear from its ending", None, f"endings: {', '.join(FORMATS)}")
+        raise UsageError(f"cannot tell the format of `{out}` from its extension", None, f"supported extensions: {', '.join(FORMATS)}")
     return found
 
 
@@ -199,7 +199,7 @@ def refuse_existing(session: SparkSession, out: str) -> None:
         except PySparkException:
             there = False
     if there:
-        raise EngineError("it is there already", Place(out), "Spark writes a folder of files; name one that is not there yet")
+        raise EngineError("the output already exists", Place(out), "Spark writes a folder of files; specify one that does not exist yet")
 
 
 def write_rows(session: SparkSession, rows: DataFrame, out: str) -> None:
@@ -222,7 +222,7 @@ def write_rows(session: SparkSession, rows: DataFrame, out: str) -> None:
         try:
             _save(rows, kind, temporary.toString())
             if not system.rename(temporary, path_of(out)):
-                raise EngineError("what was written cannot be renamed", Place(out), "nothing was kept; may this user write there?")
+                raise EngineError("cannot rename the temporary output folder", Place(out), "nothing was saved; check the write permissions")
         finally:
             if system.exists(temporary):
                 system.delete(temporary, True)

@@ -27,10 +27,8 @@ except ImportError:
 
 SECONDS_TO_ANSWER = 10.0
 _MASTER = re.compile(r"local(\[.*\])?|spark://.+|yarn|k8s://.+")
-_IS_IT_THERE = (
-    "is Spark running there, and is this its address? `sbin/start-connect-server.sh` of Spark starts a Connect server, on port 15002"
-)
-_NO_JAVA = "install Java 17 or later (Debian: `default-jre-headless`), or name a remote Spark"
+_IS_IT_THERE = "check the address and that Spark is running; Spark's `sbin/start-connect-server.sh` starts a Connect server on port 15002"
+_NO_JAVA = "install Java 17 or later (Debian: `default-jre-headless`), or use `--remote`"
 
 
 def session_of(
@@ -41,12 +39,12 @@ def session_of(
     `settings` are for a session that is not there yet. `quiet` keeps Spark's own log from standard error, for as long as its Java runs.
     """
     if remote is not None and not remote.startswith(("sc://", "local")):
-        raise UsageError(f"`{remote}` is not the address of a Spark Connect server", None, "such an address is sc://HOST:PORT")
+        raise UsageError(f"`{remote}` is not the address of a Spark Connect server", None, "use the form sc://HOST:PORT")
     if master is not None and not _MASTER.fullmatch(master):
-        raise UsageError(f"`{master}` is not a master of Spark", None, "one of local[*], spark://HOST:PORT, yarn, k8s://HOST:PORT")
+        raise UsageError(f"`{master}` is not a Spark master URL", None, "use one of local[*], spark://HOST:PORT, yarn, k8s://HOST:PORT")
     here = remote is None or remote.startswith("local")
     if here and shutil.which("java") is None and "JAVA_HOME" not in os.environ:
-        raise EngineError("Spark needs Java, and there is none", None, _NO_JAVA)
+        raise EngineError("Spark needs Java, which was not found", None, _NO_JAVA)
     where = remote or master or "local[*]"
     with explain_errors(where), _calm(quiet):
         _answering(where)
@@ -73,7 +71,7 @@ def _answering(where: str) -> None:
     if scheme in ("sc", "spark"):
         failed = [why for why in map(_refusal, addresses) if why is not None]
         if len(failed) == len(addresses):
-            raise EngineError(f"nobody answers: {failed[0]}", Place(where), _IS_IT_THERE)
+            raise EngineError(f"cannot connect: {failed[0]}", Place(where), _IS_IT_THERE)
     if scheme == "sc":
         _answering_connect(where)
 
@@ -97,7 +95,7 @@ def _answering_connect(where: str) -> None:
     try:
         grpc.channel_ready_future(channel).result(timeout=SECONDS_TO_ANSWER)
     except grpc.FutureTimeoutError:
-        message = f"what listens there does not answer as a Spark Connect server within {SECONDS_TO_ANSWER:.0f} seconds"
+        message = f"the service at this address did not respond as a Spark Connect server within {SECONDS_TO_ANSWER:.0f} seconds"
         raise EngineError(message, Place(where), _IS_IT_THERE) from None
     finally:
         channel.close()
@@ -134,16 +132,16 @@ def explain_errors(place: str) -> Iterator[None]:
     except (PySparkException, Py4JError) as error:
         text = str(error)
         sentence = sentence_of(text) or type(error).__name__
-        raise EngineError(f"Spark cannot do it: {sentence}", Place(place), _hint(text)) from None
+        raise EngineError(f"Spark failed: {sentence}", Place(place), _hint(text)) from None
 
 
 def _hint(text: str) -> str | None:
     if "JAVA_GATEWAY_EXITED" in text:
         return _NO_JAVA
     if "No module named" in text:
-        return "the Python of Spark's executors needs `supportable[fleet]`; PYSPARK_PYTHON names which Python that is"
+        return "install `supportable[fleet]` on the Spark executors, or select another Python with PYSPARK_PYTHON"
     if "PATH_ALREADY_EXISTS" in text:
-        return "name a folder that is not there yet"
+        return "specify a folder that does not exist yet"
     return None
 
 

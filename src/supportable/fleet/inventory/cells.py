@@ -382,9 +382,9 @@ def _check_type(kind: Any, column: Column, place: Place) -> None:
         fits = types.is_boolean(kind) if wanted == "boolean" else types.is_date(kind) or types.is_timestamp(kind)
     if not fits:
         gives = ", ".join(f"`{name}`" for name in column.fields[:3])
-        needs = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(wanted, "texts")
+        needs = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(wanted, "text")
         raise InventoryError(
-            f"the column `{column.name}` is of the type {kind}, and {gives} {'needs' if len(column.fields) == 1 else 'need'} {needs}",
+            f"the column `{column.name}` has the type {kind}, but {gives} {'needs' if len(column.fields) == 1 else 'need'} {needs}",
             place,
             "map another column, or export it as text",
         )

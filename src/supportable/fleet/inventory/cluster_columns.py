@@ -35,9 +35,9 @@ def doubted_clusters(
         plain = spellings(column)[-1] in ("cluster", "clusters")
         unrelated = sum(len(group) for group in groups.values() if _unrelated(group, of_guests=of_guests and plain))
         if 2 * unrelated >= sum(sizes) > 0:
-            found[column] = "it puts unrelated machines together, as a cluster of hosts does"
+            found[column] = "it groups unrelated machines, like a cluster of hypervisor hosts"
         elif not is_listed(column, "cluster") and (2 * sum(size <= USUAL_NODES for size in sizes) <= len(sizes) or max(sizes) < 2):
-            found[column] = f"it does not make groups of 2 to {USUAL_NODES} machines"
+            found[column] = f"it does not form groups of 2 to {USUAL_NODES} machines"
     return found
 
 

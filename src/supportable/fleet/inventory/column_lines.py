@@ -46,7 +46,7 @@ def lines_of_readings(
         # A dash in place of the cluster software may say that there is none, so `everywhere` must not fill it.
         about += _empty_words(strange) if role != "service" else ""
         about += ", item: all" if kind == "deployment" and listing_of(tables[name].fields[0]) else ""
-        comment = f"taken as releases of {reading.more['of']}" if "of" in reading.more else ""
+        comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
         found[reading.column] = Line(f"{{names: {name}{about}}}", name, strange, comment)
     return found
 
@@ -61,7 +61,7 @@ def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], kind
         # "No" is often said of an instance, whose machine may be in a cluster all the same.
         yes, no = ([quoted(word) for word, truth in truths.items() if truth is wanted] for wanted in (True, False))
         if yes:
-            comment = f"name the cluster software by `values: {{{yes[0]}: mscs}}`, or the like"
+            comment = f"specify the cluster software, for example with `values: {{{yes[0]}: mscs}}`"
             found[column] = Line(f"{{field: cluster.service, unknown: [{', '.join(no)}]}}", comment=comment)
     return found
 

@@ -27,11 +27,11 @@ _TITLE = "TITLE"
 _REASONS = {
     "MISSING COLUMNS": "too few columns",
     "TOO MANY COLUMNS": "too many columns",
-    "UNQUOTED VALUE": "a quote that does not end where the column ends",
-    "INVALID ENCODING": "characters that are not of the encoding of the file",
+    "UNQUOTED VALUE": "a quote that is not closed at the end of the cell",
+    "INVALID ENCODING": "characters that are invalid in the file's encoding",
     "LINE SIZE OVER MAXIMUM": "a line longer than 2 MB",
-    "INVALID STATE": "a quote in the middle of a column",
-    _TITLE: "a line of one cell, such as a title or a total",
+    "INVALID STATE": "a quote in the middle of a cell",
+    _TITLE: "a line with a single cell, such as a title or a total",
 }
 
 
@@ -129,9 +129,7 @@ class CsvFile:
                 sheet = save_sheet(self.path, self._stated[2], self._workspace.folder)
                 self._text, self._rounded = sheet.path, sheet.rounded
                 if sheet.others and self._stated[2] is None:
-                    self._notes.append(
-                        f"the rows are from the sheet `{sheet.name}`, not {', '.join(f'`{one}`' for one in sheet.others[:6])}"
-                    )
+                    self._notes.append(f"read the sheet `{sheet.name}`; ignored {', '.join(f'`{one}`' for one in sheet.others[:6])}")
         return self._text
 
     def _looked(self) -> _Form:
@@ -147,14 +145,14 @@ class CsvFile:
         how = decoding_of(head, encoding)
         if b"\0" in head and how.guessed:
             hint = "save it as CSV or as an Excel workbook, or write `csv: {encoding: utf-16}` in the mapping"
-            raise InventoryError("the file is not UTF-8 text: it holds zero bytes", self.place, hint)
+            raise InventoryError("the file is not UTF-8 text: it contains NUL bytes", self.place, hint)
         with explain_errors(self.place, "the file cannot be read"):
             first = list(islice(records(path, how, None, None), LOOKED_AT))
         header = header_of(first, delimiter)
         if header is None:
             raise InventoryError("the file has no header", self.place, "export it again with its header")
         if header.above:
-            self._notes.append(f"the header is line {header.above + 1}; what stands above it was passed over")
+            self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
         self._form = _Form(how, header, told_apart(header.names))
         return self._form
 
@@ -170,7 +168,7 @@ class CsvFile:
                 self._read = _Whole(path, through, 0)
                 return self._read
             if "encoding" in flaws:
-                self._notes.append("read as Windows-1252, because it is not UTF-8; `csv: {encoding: ...}` in the mapping says otherwise")
+                self._notes.append("read as Windows-1252 because it is not UTF-8; to override, set `csv: {encoding: ...}` in the mapping")
             wrong, at = [], through
             made = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with made.open("w", encoding="utf-8", errors="replace", newline="") as file:

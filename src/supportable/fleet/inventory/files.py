@@ -81,8 +81,8 @@ class JsonLines:
         with explain_errors(self.place, "the file cannot be read"), opened(self._lines) as file:
             head = file.read(1).strip()
             if head == b"[":
-                hint = "name it `.json` if it is whole and under 128 MB, else write one row a line (`jq -c '.[]'`)"
-                raise InventoryError("the file is one JSON list, not one object a line", self.place, hint)
+                hint = "rename it to `.json` if it is complete and under 128 MB; otherwise write one row per line (`jq -c '.[]'`)"
+                raise InventoryError("the file is a single JSON list, not one object per line", self.place, hint)
         for number, lines in self._blocks():
             for line in lines[: _SAMPLE_LINES - looked]:
                 looked += bool(line.strip())
@@ -100,7 +100,7 @@ class JsonLines:
         if not looked:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
         if not found:
-            raise InventoryError("no line is a JSON object", self.place, 'write one row a line: `{"column": "value", ...}`')
+            raise InventoryError("no line is a JSON object", self.place, 'write one row per line: `{"column": "value", ...}`')
         self._columns = found
         return found
 
@@ -152,7 +152,7 @@ class JsonLines:
                     numbers.append(number)
                 except UnicodeDecodeError:
                     tally.rows += 1
-                    tally.set_aside(Place(str(self.path), number), "characters that are not of the encoding of the file")
+                    tally.set_aside(Place(str(self.path), number), "characters that are invalid in the file's encoding")
             return pyarrow.array(texts, pyarrow.string()), pyarrow.array(numbers, pyarrow.int64())
 
     def _set_aside(self, numbers: list[int], first: int, lines: list[bytes], lists: list[str], tally: Tally) -> None:
@@ -161,7 +161,7 @@ class JsonLines:
             try:
                 row = json.loads(lines[number - first])
                 wrong = next((name for name in lists if isinstance(row, dict) and not _list_of_objects(row.get(name))), None)
-                kind = "a line that is no JSON object" if wrong is None else f"`{wrong}` is not a list of objects"
+                kind = "a line that is not a JSON object" if wrong is None else f"`{wrong}` is not a list of objects"
                 reason = kind
             except (ValueError, RecursionError) as error:
                 reason = f"{reason}: {first_line(error)}"

@@ -30,7 +30,7 @@ def batches_of_deployments(fleet: MappedRows) -> Iterator[Any]:
     shared = _shared_keys(fleet)
     kept = fleet.inventory.workspace.folder / "shared.arrow"
     kept_rows = 0
-    with explain_errors(Place(str(fleet.inventory.where)), "the rows cannot be read and kept for a while"):
+    with explain_errors(Place(str(fleet.inventory.where)), "the rows cannot be read into a temporary file"):
         with pyarrow.OSFile(str(kept), "wb") as sink, pyarrow.ipc.new_stream(sink, _with_number(fleet.schema)) as writer:
             for raw, keys in fleet.raw():
                 cells = fleet.cells_of(top_columns(fleet.mapping), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
@@ -138,7 +138,7 @@ class _Layout:
         offsets = numpy.concatenate([[0], numpy.cumsum(numpy.bincount(of_run, minlength=len(starts)))])
         listings: list[tuple[str, Any]] = []
         if _NODES in fleet.mapping.listings:
-            whole = merged_runs("whether all nodes are named", Cells(_column(table, "whole")), starts, tally).codes
+            whole = merged_runs("whether all nodes are listed", Cells(_column(table, "whole")), starts, tally).codes
             complete = whole == VALUES_FROM + 1
             if fleet.always_complete(_NODES):
                 complete &= numpy.diff(offsets) > 0

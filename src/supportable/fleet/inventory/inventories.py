@@ -22,7 +22,7 @@ from supportable.fleet.inventory.workspace import Workspace
 SUFFIXES = {".parquet": "parquet", ".csv": "csv", ".tsv": "csv", ".jsonl": "json", ".ndjson": "json", ".json": "json"}
 SUFFIXES |= dict.fromkeys((".txt", *WORKBOOKS), "csv")
 _PACKED = (".csv.gz", ".tsv.gz", ".jsonl.gz", ".ndjson.gz", ".json.gz")
-_KINDS = f".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, the texts also with .gz, and workbooks: {', '.join(WORKBOOKS)}"
+_KINDS = f".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, text formats also with .gz, and workbooks: {', '.join(WORKBOOKS)}"
 FORMS = "a file, a folder or a glob, `FILE.xlsx#SHEET`, `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE` or `postgresql://USER@HOST/DATABASE#TABLE`"
 
 
@@ -159,10 +159,10 @@ def missing_column(name: str, columns: dict[str, str], place: Place) -> Inventor
     from supportable.errors import nearest
 
     if f"{name} (1)" in columns:
-        return InventoryError(f"the column `{name}` stands twice in the header", place, f"write `{name} (1)` for the first of them")
-    near, there = nearest(name, columns), f"columns there: {', '.join(list(columns)[:20])}{', ...' if len(columns) > 20 else ''}"
+        return InventoryError(f"the column `{name}` appears twice in the header", place, f"write `{name} (1)` for the first of them")
+    near, there = nearest(name, columns), f"available columns: {', '.join(list(columns)[:20])}{', ...' if len(columns) > 20 else ''}"
     return InventoryError(
-        f"the mapping names the column `{name}`, which is not there", place, f"did you mean `{near}`? {there}" if near else there
+        f"the mapping refers to the column `{name}`, which does not exist", place, f"did you mean `{near}`? {there}" if near else there
     )
 
 
@@ -173,16 +173,16 @@ def _paths(where: str) -> tuple[list[Path], list[str]]:
         inside = sorted(entry for entry in path.rglob("*") if entry.is_file() and not entry.name.startswith((".", "_", "~$")))
         found = _tables_among(inside)
         if not found:
-            raise UsageError("no file of an inventory is in this folder", Place(where), f"files end in {_KINDS}")
+            raise UsageError("this folder contains no inventory files", Place(where), f"supported formats: {_KINDS}")
         return found, list(map(str, sorted({*inside} - {*found})))
     if path.exists():
         if not _kind(path):
-            raise UsageError(f"`{path.name}` is of no kind that can be read", Place(where), f"files end in {_KINDS}")
+            raise UsageError(f"`{path.name}` is not in a supported format", Place(where), f"supported formats: {_KINDS}")
         return [path], []
     matched = sorted(Path(name) for name in glob.glob(where, recursive=True) if Path(name).is_file())  # noqa: PTH207 - may be absolute
     found = _tables_among(matched)
     if not found:
-        raise UsageError(f"there is no inventory `{where}`", None, f"name {FORMS}")
+        raise UsageError(f"inventory `{where}` not found", None, f"specify {FORMS}")
     return found, list(map(str, sorted({*matched} - {*found})))
 
 

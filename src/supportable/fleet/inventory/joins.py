@@ -31,7 +31,7 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
     wanted = f"{start}{mark}{sheet}{path.suffix}"
     beside = next((one for one in path.parent.iterdir() if one.name == wanted), None) if mark else None
     if beside is None:
-        raise InventoryError(f"there is no sheet `{sheet}` to join", source.place, "give the whole workbook, or take `join` out")
+        raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
     return CsvFile(beside, workspace)
 
 
@@ -44,7 +44,9 @@ class Joined:
         self._theirs = {f"{join.sheet}.{name}": name for name in self._other.columns()}
         for name, columns in ((join.column, source.columns()), (join.matches, self._other.columns())):
             if name not in columns:
-                raise InventoryError(f"`join` names the column `{name}`, which is not there", join.place, f"columns: {', '.join(columns)}")
+                raise InventoryError(
+                    f"`join` refers to the column `{name}`, which does not exist", join.place, f"columns: {', '.join(columns)}"
+                )
 
     def columns(self) -> dict[str, str]:
         """Return the columns of both sheets."""

@@ -39,13 +39,13 @@ def as_lines(path: Path, folder: Path) -> Path:
     document = _document(data, place) if first.removeprefix(b"\xef\xbb\xbf").strip() in (b"{", b"[") else _parsed(data)
     rows = _rows(document, one_line=not rest)
     if rows is None and document is not None and (rest or not isinstance(document, dict)):
-        raise InventoryError("the JSON document holds no list of rows", place, 'export a list of objects: `[{"column": "value"}, ...]`')
+        raise InventoryError("the JSON document contains no list of rows", place, 'export a list of objects: `[{"column": "value"}, ...]`')
     if rows is None:
         return path
     if not rows:
         raise InventoryError("the list of rows is empty", place, "export it again")
     made = folder / f"{len(list(folder.iterdir()))}.rows.jsonl"
-    with explain_errors(place, "the rows cannot be kept for a while"), made.open("w", encoding="utf-8") as file:
+    with explain_errors(place, "the rows cannot be written to a temporary file"), made.open("w", encoding="utf-8") as file:
         file.writelines(json.dumps(dict(_cells(row)) if isinstance(row, dict) else row) + "\n" for row in rows)
     return made
 

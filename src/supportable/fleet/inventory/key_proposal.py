@@ -39,7 +39,7 @@ def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> Key
     different = {name: len({row[name] for row in rows} - {None}) for name in machines}
     machine = next((name for name in machines if different[name] >= 0.95 * max(different.values())), None)
     if not clusters:
-        return KeyProposal("node", (machine or "",), machine, "no column names the cluster: each machine is judged alone")
+        return KeyProposal("node", (machine or "",), machine, "no cluster column found: each machine is checked on its own")
     cluster = clusters[0]
     rows = [row for row in rows if row[cluster] != cluster and (row[machine] if machine else not re.match(NO_ROW, row[cluster] or "-"))]
     # A number below the machines, without a cluster, is their total.
@@ -48,7 +48,7 @@ def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> Key
     firsts = [at for at, row in enumerate(rows) if row[cluster]]
     runs = Counter({rows[at][cluster]: end - at for at, end in zip(firsts, [*firsts[1:], len(rows)], strict=False)})
     if machine and firsts[:1] == [0] and len(runs) == len(firsts) > 1 and sum(size > 1 for size in runs.values()) >= 0.8 * len(runs):
-        return KeyProposal("node", (cluster,), machine, f"{clusters_in_words(runs, 0)}, each named in its first row only", "above")
+        return KeyProposal("node", (cluster,), machine, f"{clusters_in_words(runs, 0)}, each with its name in the first row only", "above")
     rows = [row for row in rows if names_cluster(row[cluster])]
     sizes = Counter(row[cluster] for row in rows if row[cluster])
     key: tuple[str, ...] = (cluster,)
@@ -76,9 +76,9 @@ def clusters_in_words(sizes: Counter[str | None], without: int) -> str:
     """Return in words how many clusters there are, and of how many rows.
 
     >>> clusters_in_words(Counter({"a": 2, "b": 2, "c": 3}), 1)
-    '3 clusters of 2 or 3 rows; 1 row without one'
+    '3 clusters of 2 or 3 rows; 1 row without a cluster'
     """
     wide = sorted(set(sizes.values()))
     told = f"{wide[0]}" if len(wide) == 1 else f"{wide[0]} or {wide[1]}" if len(wide) == 2 else f"{wide[0]} to {wide[-1]}" if wide else "0"
-    rest = f"; {many(without, 'row')} without one" if without else ""
+    rest = f"; {many(without, 'row')} without a cluster" if without else ""
     return f"{many(len(sizes), 'cluster')} of {told} {'row' if wide == [1] else 'rows'}{rest}"

@@ -48,10 +48,10 @@ class Keyless:
         if not lacking.true_count:
             return table
         if way == "left-out":
-            reason = f"left out, as the mapping says: `{last}` names no cluster"
+            reason = f"excluded by the mapping: no cluster in `{last}`"
             self._tally.set_aside(raw.place, reason, reason, lacking.true_count, lost=False)
             return table.filter(pc.invert(lacking))
-        self._tally.note(SOME_ALONE)
+        self._tally.note_grouping(SOME_ALONE)
         return table.append_column(OWN_KEY, pc.if_else(lacking, machines, clusters))
 
 

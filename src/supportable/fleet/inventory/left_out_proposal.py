@@ -29,7 +29,7 @@ def left_out_lines(roles: Mapping[str, Sequence[str]], looks: Sequence[ColumnLoo
     ]
     found = [f"# leave_out: {_written({**templates, **gone, **desktops})}   # {'; '.join(offered)}"] if offered else []
     if _any(templates):
-        also = "; delete this line if you take the offer above" if offered else ""
+        also = "; delete this line if you enable the one above" if offered else ""
         found.append(f"leave_out: {_written(templates)}   # {_rows(templates)} of templates or placeholders{also}")
     return found
 

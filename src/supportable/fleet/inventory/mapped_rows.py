@@ -71,9 +71,9 @@ class MappedRows:
         self._cluster_of = ClusterOf(mapping.members, self.tally) if mapping.members is not None else None
         self.everywhere = Everywhere(mapping)
         if mapping.members is None and mapping.machine in mapping.key:
-            self.tally.note(ALONE)
+            self.tally.note_grouping(ALONE)
         if mapping.instance:
-            self.tally.note(INSTANCES)
+            self.tally.note_grouping(INSTANCES)
         self.lists = {each.name: tuple(column.name for column in each.columns) for each in mapping.lists}
         self.schema = self._schema()
 
@@ -82,7 +82,7 @@ class MappedRows:
         version = column_called(column.beside or column.name, types)
         if SYSTEM not in column.reads or types.get(version) != ROUNDED:
             return column
-        self.tally.note(f"`{version}` holds numbers, in which 8.10 is 8.1: such a minor release is unknown until the column is text")
+        self.tally.note(f"`{version}` is numeric, so 8.10 reads as 8.1; such minor releases stay unknown unless you export it as text")
         return column._replace(rounded=True)
 
     def report(self) -> InventoryReport:
@@ -121,7 +121,7 @@ class MappedRows:
             try:
                 texts = text_column(column)
             except pyarrow.ArrowException:
-                kind = f"the column `{name}` is of the type {column.type}, and a key needs texts or whole numbers"
+                kind = f"the column `{name}` has the type {column.type}, but a key needs text or whole numbers"
                 raise InventoryError(kind, raw.place, "map another column as key, or export it as text") from None
             if len(self.mapping.key) > 1:
                 texts = pc.replace_substring(pc.replace_substring(texts, "%", "%25"), "/", "%2F")
@@ -183,7 +183,7 @@ class MappedRows:
         try:
             return Translator(column, self.codes, self.tally).cells(array, place)[column.fields[0]].codes
         except InventoryError:
-            what = f"the column `{column.name}` is of the type {array.type}, and cannot say whether a list is complete"
+            what = f"the column `{column.name}` has the type {array.type}, so it cannot indicate whether a list is complete"
             raise InventoryError(what, place, "map another column in `complete`, or export it as text") from None
 
     def always_complete(self, listing: str) -> bool:
@@ -272,9 +272,7 @@ class MappedRows:
             array = pyarrow.nulls(len(array), pyarrow.list_(empty))
         elif not (pyarrow.types.is_list(kind) or pyarrow.types.is_large_list(kind)) or not pyarrow.types.is_struct(kind.value_type):
             name = next(each.name for each in self.mapping.lists if each.columns is columns)
-            raise InventoryError(
-                f"the column `{name}` is of the type {kind}, and `each` needs lists of structs", place, "map another column"
-            )
+            raise InventoryError(f"the column `{name}` has the type {kind}, but `each` needs lists of structs", place, "map another column")
         lengths = array.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
         offsets = numpy.concatenate([[0], numpy.cumsum(lengths)])
         flat = array.flatten()

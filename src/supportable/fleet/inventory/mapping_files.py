@@ -54,7 +54,7 @@ def load_mapping(path: Path) -> InventoryMapping:
     try:
         data = path.read_bytes()
     except OSError as error:
-        hint = "name a mapping file; `fleet init` writes one to start from"
+        hint = "specify a mapping file; `fleet init` generates one"
         raise MappingError([Problem(f"the mapping cannot be read: {reason_of(error)}", Place(str(path)), hint)]) from None
     return read_mapping(data, str(path))
 
@@ -66,7 +66,7 @@ def read_mapping(data: bytes | str, file: str) -> InventoryMapping:
     problems.extend(found)
     made = parse_mapping(tree, load_names(), problems) if tree is not None else None
     if made is None and not problems:
-        problems.say("the mapping is empty", Place(file), "start with `mapping: NAME`; `docs/fleets.md` shows one")
+        problems.say("the mapping is empty", Place(file), "start with `mapping: NAME`; see `docs/fleet-mappings.md` for an example")
     if problems or made is None:
         raise MappingError(problems)
     return made

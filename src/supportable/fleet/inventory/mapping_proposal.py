@@ -35,15 +35,15 @@ _EXAMPLES = {
     "hypervisors": "VMware",
 }
 _WITHOUT = {
-    "alone": "a machine without a cluster is judged alone; or `left-out`, or `above`: it belongs to the cluster above it",
-    "above": "a machine without a cluster belongs to the one above it; or `alone`, or `left-out`",
+    "alone": "a machine without a cluster is checked on its own; or `left-out`; or `above`, to use the cluster in the row above",
+    "above": "a machine without a cluster belongs to the cluster in the row above; or `alone`, or `left-out`",
 }
 _OTHER_APPLICATIONS = (
-    "    # `other` where no database and no Exchange is behind a name; for all that are left, `others: ignored` beside `names: products`"
+    "    # use `other` for anything but a database or Exchange; to ignore all the rest, add `others: ignored` next to `names: products`"
 )
-_BOUGHT = "Was support bought for systems or applications past their end (`none`, ESU, ELS, LTSS)?"
+_BOUGHT = "Was extended support bought for systems or applications past end of support (`none`, ESU, ELS, LTSS)?"
 _ASKED = {
-    "cluster.service": ("WSFC", "Do all run the same cluster software (WSFC, Pacemaker, VCS)?"),
+    "cluster.service": ("WSFC", "Do all clusters run the same cluster software (WSFC, Pacemaker, VCS)?"),
     "nodes.hypervisor": ("VMware", "Do all virtual machines run on one hypervisor (VMware, Hyper-V, KVM)?"),
     "nodes.os.extended_support": ("none", _BOUGHT),
     "workload.extended_support": ("none", _BOUGHT),
@@ -93,17 +93,17 @@ def proposed_mapping(
     free = [look for look in looks if look.name not in lines and look.name not in taken]
     looked_at = max((look.rows for look in looks), default=0)
     head = [
-        f"# Made by looking at {many(looked_at, 'row')}. What stands behind `#` is an offer, or says why.",
+        f"# Generated from {many(looked_at, 'row')}. Commented-out lines are suggestions: remove the `#` to enable one.",
         f"mapping: {key_text(name)}",
-        f"rows: {key.rows}" + ("   # or `node`: one row a node" if key.rows == "deployment" and not nodes else ""),
+        f"rows: {key.rows}" + ("   # or `node`: one row per node" if key.rows == "deployment" and not nodes else ""),
         *_key_lines(key, roles, free, looks, doubted),
-        *([f"instance: {keys_text(instance)}   # each instance is judged by itself"] if instance else []),
+        *([f"instance: {keys_text(instance)}   # each instance is checked separately"] if instance else []),
         *([_join_line(hosts[0])] if hosts is not None else []),
     ]
     if count is not None and nodes:
         head.append(f"complete: {{nodes: {{count: {key_text(count)}}}}}")
     elif (key.rows == "node" and clusters) or spread:
-        head.append("# complete: {nodes: true}   # if the rows name every node of each cluster; or {count: COLUMN}")
+        head.append("# complete: {nodes: true}   # if the rows list every node of each cluster; or {count: COLUMN}")
     if labels:
         head.append(f"labels: [{', '.join(map(key_text, labels))}]")
     head += left_out_lines(roles, looks, rows, readings["system"].column if "system" in readings else None)
@@ -177,7 +177,7 @@ def _cluster_name(column: str, rows: Sequence[Row]) -> dict[str, Line]:
 
 def _join_line(join: Join) -> str:
     written = f"sheet: {key_text(join.sheet)}, column: {key_text(join.column)}, matches: {key_text(join.matches)}"
-    return f"join: {{{written}}}   # each machine is judged with the release of its host"
+    return f"join: {{{written}}}   # each machine is checked with the release of its host"
 
 
 def _release_offers(free: Sequence[ColumnLook], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
@@ -189,7 +189,7 @@ def _release_offers(free: Sequence[ColumnLook], tables: Mapping[str, NamesTable]
                 every = ", item: all" if kind == "deployment" and role == "system" else ""
                 found.append(f"  # {key_text(look.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
                 found[-1] += f"   # are these releases of {' or '.join(subjects)}?"
-    return ["  # No column gives a release yet. Which one names the system or the application?", *found]
+    return ["  # No release column was found. Which column contains the operating system or the application?", *found]
 
 
 def _key_lines(
@@ -201,11 +201,11 @@ def _key_lines(
 ) -> list[str]:
     """The key; where no column is called like a cluster, those whose values stand in a few rows each are offered."""
     if not key.key:
-        return ["# key: COLUMN   # the column that names the deployment: none looks like it"]
+        return ["# key: COLUMN   # the column that identifies the deployment; none was recognised"]
     found = [f"key: {keys_text(key.key)}   # {key.why}"]
     if key.without is not None:
         found.append(f"without_key: {key.without}   # {_WITHOUT[key.without]}")
-    found += [f"# key: {key_text(column)}   # not taken: {why}" for column, why in doubted.items()]
+    found += [f"# key: {key_text(column)}   # not used: {why}" for column, why in doubted.items()]
     if key.machine in key.key:
         known = {name for names in roles.values() for name in names}
         # Where the headers are understood, a few different values are rather a kind or a place.
@@ -213,10 +213,8 @@ def _key_lines(
         few = [one for one in free if one.name not in known and one.different > least and 1.5 <= one.filled / one.different <= 8]
         few = [one for one in few if not any(_NO_NAME.fullmatch(text) for text, _ in one.values)]
         for one in sorted(few, key=lambda one: -one.different)[: 0 if lists_guests([look.name for look in looks]) else 3]:
-            found.append(f"# key: {key_text(one.name)}   # in its place, if this is the cluster: {one.different} in {one.filled} rows")
-        found.append(
-            "# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that says which machine is in which cluster"
-        )
+            found.append(f"# key: {key_text(one.name)}   # use instead if this is the cluster: {one.different} values in {one.filled} rows")
+        found.append("# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters")
     return found
 
 
@@ -236,9 +234,9 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
     found = [f"# {question}" for question in dict.fromkeys(question for _, question in asked.values())]
     if asked:
         offered = ", ".join([*sure, *(f"{field}: {value}" for field, (value, _) in asked.items())])
-        found.append(f"# everywhere: {{{offered}}}   # take only what is true of the whole fleet")
+        found.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
     if sure:
-        found.append(f"everywhere: {{{', '.join(sure)}}}   # a list of {hypervisor}; delete this line if you take the offer above")
+        found.append(f"everywhere: {{{', '.join(sure)}}}   # this is a {hypervisor} export; delete this line if you enable the one above")
     return found
 
 
@@ -249,7 +247,7 @@ def _dates(looks: Sequence[ColumnLook], lines: Mapping[str, Line]) -> list[str]:
         return []
     forms = {1: days[0][2].join(("DD", "MM", "YYYY")), 3: days[0][2].join(("MM", "DD", "YYYY"))}
     shown = [form for place, form in forms.items() if any(int(day[place]) > 12 for day in days)]
-    return [f"dates: {shown[0]}" if len(shown) == 1 else f"# dates: {forms[1]}   # or {forms[3]}: the values do not show which"]
+    return [f"dates: {shown[0]}" if len(shown) == 1 else f"# dates: {forms[1]}   # or {forms[3]}: the values are ambiguous"]
 
 
 def _key_by_looks(
@@ -266,8 +264,8 @@ def _key_by_looks(
         return KeyProposal("deployment", (), None, "")
     look = filled[key]
     if not (named or hosts or spread) and (roles.get("system") or roles.get("product")):
-        return KeyProposal("node", (key,), key, "no column is called like a cluster: each row is judged alone")
-    why = "one row a deployment" if look.different == look.filled else f"{look.different} deployments in {look.filled} rows"
+        return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
+    why = "one row per deployment" if look.different == look.filled else f"{look.different} deployments in {look.filled} rows"
     return KeyProposal("node" if hosts and not spread else "deployment", (key,), hosts[0] if hosts and not spread else None, why)
 
 
@@ -286,14 +284,14 @@ def _names(lines: Iterable[Line]) -> list[str]:
         found += [f"    {quoted(text)}:   # {many(rows, 'row')}" for text, rows in asked[:_NAMES_ASKED]]
         if len(asked) > _NAMES_ASKED:
             found.append(f"    # and {len(asked) - _NAMES_ASKED} more, which `fleet check` lists")
-    return ["names:   # write behind each what it is, as you would say it; what is empty stays unknown", *found] if found else []
+    return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *found] if found else []
 
 
 def _remark(line: Line) -> str:
     """Return the comment of a line; for a column of one field, ask for the words that nobody knows."""
     if line.table is not None or not line.strange:
         return f"   # {line.comment}" if line.comment else ""
-    return f"   # not known: {_shown(line.strange)}; say what they are by `{{field: ..., values: {{WORD: VALUE}}}}`"
+    return f"   # not recognised: {_shown(line.strange)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
 def _numbers(name: str, looks: Sequence[ColumnLook]) -> bool:

@@ -13,7 +13,7 @@ def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
         return ()
     written = node.items if isinstance(node, Items) else [node]
     if not all(isinstance(one, Scalar) for one in written):
-        problems.say(f"`{key}` is a list of words", node.place, f'write `{key}: ["-", "n/a"]`')
+        problems.say(f"`{key}` must be a list of words", node.place, f'write `{key}: ["-", "n/a"]`')
     return tuple(one.text for one in written if isinstance(one, Scalar))
 
 
@@ -37,7 +37,7 @@ def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
     if node is None or (isinstance(node, Scalar) and not node.text):
         return []
     if not isinstance(node, Table):
-        problems.say(f"`{key}` is a mapping", node.place, f"write `{key}: {{NAME: value}}`")
+        problems.say(f"`{key}` must be a mapping", node.place, f"write `{key}: {{NAME: value}}`")
         return []
     return node.pairs
 

@@ -33,7 +33,7 @@ class ClusterOf:
             if before != cluster:
                 self._clusters[machine] = None
         if len(self._clusters) > _AT_MOST:
-            raise InventoryError(f"more than {_AT_MOST} machines", told.place, "join the two files before, in a database")
+            raise InventoryError(f"more than {_AT_MOST} machines", told.place, "join the two files in a database first")
 
     def keys(self, machines: Any) -> Any:
         """Return the key of each machine, NULL for one that is named for two clusters."""
@@ -44,9 +44,9 @@ class ClusterOf:
         made = [self._clusters.get(item_key("nodes", name), name) for name in names]
         for name, key in zip(names, made, strict=True):
             if key is None:
-                self._tally.note(f"{self._told.file}: `{name}` is named for two clusters")
+                self._tally.note(f"{self._told.file}: `{name}` is listed in two clusters")
             elif item_key("nodes", name) not in self._clusters:
-                self._tally.note(SOME_ALONE)
+                self._tally.note_grouping(SOME_ALONE)
         return pyarrow.array(made, pyarrow.string()).take(encoded.indices)
 
     def _pairs(self) -> Iterator[tuple[str, str]]:

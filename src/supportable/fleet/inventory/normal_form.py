@@ -16,7 +16,7 @@ from supportable.fleet.inventory.report import InventoryReport, Tally
 from supportable.fleet.rows import KEY
 
 ROWS_AT_ONCE = 1 << 16
-_HINT = "an inventory that is not in the normal form needs `--mapping`; `supportable fleet normalise` writes the normal form"
+_HINT = "use `--mapping`, or convert the inventory first with `supportable fleet normalise`"
 
 
 class NormalFleet:
@@ -24,8 +24,8 @@ class NormalFleet:
 
     def __init__(self, where: str) -> None:
         if Path(where).is_file() and not where.lower().endswith(".parquet"):
-            hint = f"`supportable fleet init {where} -o mapping.yaml` writes one to start from; then add `--mapping mapping.yaml`"
-            raise InventoryError("a mapping has to say what its columns mean", Place(where), hint)
+            hint = f"`supportable fleet init {where} -o mapping.yaml` generates one; then add `--mapping mapping.yaml`"
+            raise InventoryError("this inventory needs a mapping that describes its columns", Place(where), hint)
         self.where = where
         self.tally = Tally()
         self.files = _files(where)
@@ -80,5 +80,5 @@ def _files(where: str) -> list[str]:
     else:
         names = [where] if path.exists() else [one for one in glob.glob(where, recursive=True) if Path(one).is_file()]  # noqa: PTH207 - a glob may be absolute
     if not names:
-        raise InventoryError("there is no Parquet file", Place(where), _HINT)
+        raise InventoryError("no Parquet file found", Place(where), _HINT)
     return sorted(names)

@@ -51,7 +51,11 @@ _TRUTHS = {"true": True, "false": False}
 def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping | None:
     """Return the mapping that a tree writes, over the tables of names that ship."""
     if not isinstance(tree, Table):
-        problems.say("a mapping is a mapping of keys", tree.place, "start with `mapping: NAME`; `docs/fleets.md` shows one")
+        problems.say(
+            "a mapping file must consist of keys and values",
+            tree.place,
+            "start with `mapping: NAME`; see `docs/fleet-mappings.md` for an example",
+        )
         return None
     known_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
@@ -90,7 +94,7 @@ def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Probl
 def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
     """Return a table of names that ships: each entry names its source and the place in it."""
     if not isinstance(tree, Table):
-        problems.say("a table of names is a mapping of keys", tree.place, "start with `names: NAME`")
+        problems.say("a name table must consist of keys and values", tree.place, "start with `names: NAME`")
         return None
     known_keys(tree, _NAMES_FILE, problems)
     sources = tree.get("sources")
@@ -98,7 +102,7 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
     for key, source in sources.pairs if isinstance(sources, Table) else []:
         known[key.text] = None
         if not isinstance(source, Table):
-            problems.say(f"the source `{key.text}` is a mapping", source.place, "write `title:` and `confidence:`")
+            problems.say(f"the source `{key.text}` must be a mapping", source.place, "write `title:` and `confidence:`")
             continue
         known_keys(source, _SOURCE, problems)
         for required in ("title", "confidence"):
@@ -107,12 +111,12 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
     written = tree.get("entries")
     if not isinstance(written, Items):
         problems.say(
-            "`entries` is missing or no list", (written or tree).place, "write one `- {name: ..., source: ..., place: ...}` a name"
+            "`entries` is missing or not a list", (written or tree).place, "write one `- {name: ..., source: ..., place: ...}` per name"
         )
         return None
     for entry in written.items:
         if not isinstance(entry, Table):
-            problems.say("an entry is a mapping", entry.place, "write `{name: ..., source: ..., place: ..., FIELD: VALUE}`")
+            problems.say("an entry must be a mapping", entry.place, "write `{name: ..., source: ..., place: ..., FIELD: VALUE}`")
             continue
         name, source_name = word_at(entry, "name", problems), word_at(entry, "source", problems)
         word_at(entry, "place", problems)
@@ -121,7 +125,7 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
                 f"`{source_name}` is not a source of this file", entry.place, near(source_name, known, f"sources: {', '.join(known)}")
             )
         if fold(name) in entries:
-            problems.say(f"the name `{name}` stands twice", entry.place, "case and white space do not count; keep one of them")
+            problems.say(f"the name `{name}` appears twice", entry.place, "case and white space are ignored; keep one of them")
         gives = Table([(key, value) for key, value in entry.pairs if key.text not in _ENTRY], entry.place)
         entries[fold(name)] = _meaning(gives, problems)
     return NamesTable(word_at(tree, "names", problems), entries)
@@ -132,22 +136,24 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
     tables = dict(shipped)
     for key, node in pairs_at(tree, "names", problems):
         if not isinstance(node, Table):
-            problems.say(f"the table of names `{key.text}` is a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
+            problems.say(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
             continue
         own: dict[str, Meaning] = {}
         before = tables.get(key.text, NamesTable(key.text, {}))
         for name, gives in node.pairs:
             if fold(name.text) in own:
-                problems.say(f"the name `{name.text}` stands twice", name.place, "case and white space do not count; keep one of them")
+                problems.say(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
             if isinstance(gives, Table):
                 own[fold(name.text)] = _meaning(gives, problems)
             elif not isinstance(gives, Scalar) or (gives.text and not before.gives):
-                problems.say(f"the name `{name.text}` gives no fields", gives.place, "write `{FIELD: VALUE}`")
+                problems.say(f"the name `{name.text}` sets no fields", gives.place, "write `{FIELD: VALUE}`")
             elif gives.text:
                 # In the words that people use; nothing behind a name is a question that is still open.
                 said = before.meaning(gives.text, whole=True)
                 if said is None:
-                    problems.say(f"`{gives.text}` is not known, or not clear", gives.place, "write it out, or `{FIELD: VALUE}`")
+                    problems.say(
+                        f"`{gives.text}` was not recognised or is ambiguous", gives.place, "write the full name, or `{FIELD: VALUE}`"
+                    )
                 own[fold(name.text)] = said or {}
         tables[key.text] = before._replace(entries={**before.entries, **own})
     return tables
@@ -157,14 +163,14 @@ def _meaning(gives: Table, problems: Problems) -> Meaning:
     """The fields that one name gives; they all belong to the whole deployment, or all to one listing."""
     meaning: dict[str, Value | _Absent] = {}
     if not gives.pairs:
-        problems.say("this name gives nothing", gives.place, "write `{FIELD: VALUE}`")
+        problems.say("this name sets no fields", gives.place, "write `{FIELD: VALUE}`")
     for key, node in gives.pairs:
         field = _field(key, problems)
         value = _value(field, node, problems) if field is not None else None
         if field is not None and value is not None:
             meaning[field.name] = value
     if len({listing_of(name) for name in meaning}) > 1:
-        problems.say("one name gives fields of the deployment and of its items", gives.place, "give them in two columns")
+        problems.say("a name cannot set fields of both the deployment and its items", gives.place, "use two columns")
     return meaning
 
 
@@ -181,7 +187,7 @@ def _columns(
         if isinstance(node, Table) and node.get("each") is not None:
             each = _each(key, node, tables, rows, problems) if inside is None else None
             if inside is not None:
-                problems.say("a list inside a list", node.place, "only one level of items can be read")
+                problems.say("lists cannot be nested", node.place, "only one level of items can be read")
             if each is not None:
                 lists.append(each)
             continue
@@ -190,17 +196,19 @@ def _columns(
             continue
         listing = column.listing
         if inside is not None and listing != inside:
-            problems.say(f"`{column.fields[0]}` is not a field of the {inside}", node.place, f"columns inside `{inside}` give `{inside}.*`")
+            problems.say(
+                f"`{column.fields[0]}` is not a field of the {inside}", node.place, f"columns inside `{inside}` must map to `{inside}.*`"
+            )
         elif inside is not None and (column.beside or column.otherwise):
-            problems.say("`with` and `or` cannot be read inside `each`", node.place, "leave them out")
+            problems.say("`with` and `or` cannot be used inside `each`", node.place, "remove them")
         elif inside is None and rows == "node" and (listing not in (None, "nodes") or column.item is not None):
-            what = f"`{column.fields[0]}` cannot be read" if column.item is None else "`item` has no meaning"
-            problems.say(f"{what} where one row is a node", node.place, "leave it out, or write `rows: deployment`")
+            what = f"`{column.fields[0]}` cannot be used" if column.item is None else "`item` cannot be used"
+            problems.say(f"{what} with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         elif inside is None and rows == "deployment" and listing is not None and column.item is None:
-            hint = "say which with `item: 1` or `item: all`, read a list with `each:`, or write `rows: node`"
+            hint = "select the item with `item: 1` or `item: all`, read a list with `each:`, or write `rows: node`"
             problems.say(f"`{column.fields[0]}` belongs to each of the {listing}", node.place, hint)
         elif column.item is not None and (listing is None or inside is not None):
-            problems.say("`item` is for a column about one item of a list", node.place, "leave it out")
+            problems.say("`item` applies only to a column that describes one item of a list", node.place, "remove it")
         else:
             columns.append(column)
     return tuple(columns), tuple(lists)
@@ -210,7 +218,7 @@ def _each(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str,
     known_keys(node, ("each", "columns"), problems)
     listing = word_at(node, "each", problems, _LISTINGS)
     if rows == "node" and listing:
-        problems.say("`each` has no meaning where one row is a node", node.place, "leave it out, or write `rows: deployment`")
+        problems.say("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         return None
     columns, _ = _columns(node, tables, rows, problems, listing or None)
     return Each(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
@@ -220,26 +228,28 @@ def _column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems:
     if isinstance(node, Scalar):
         node = Table([(Scalar("field", node.place), node)], node.place)
     if not isinstance(node, Table):
-        problems.say(f"the column `{key.text}` is a field or a mapping", node.place, "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`")
+        problems.say(
+            f"the column `{key.text}` must be a field or a mapping", node.place, "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
+        )
         return None
     known_keys(node, _COLUMN, problems)
     field, names = node.get("field"), node.get("names")
     if (field is None) == (names is None):
-        problems.say(f"the column `{key.text}` gives one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
+        problems.say(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
         return None
     unknown, item = frozenset(map(fold, words_at(node, "unknown", problems))), _item(node, problems)
     if names is not None:
         return _column_of_names(key, node, tables, unknown, item, problems)
     for misplaced in ("with", "or", "of", "others"):
         if node.get(misplaced) is not None:
-            problems.say(f"`{misplaced}` is for a column of names", node.place, "write it beside `names: TABLE`")
+            problems.say(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
     if not isinstance(field, Scalar):
-        problems.say("`field` is one field", node.place, _FIELDS_HINT)
+        problems.say("`field` must be a single field", node.place, _FIELDS_HINT)
         return None
     if field.text in _ITEM_NAMES:
         for misplaced in ("values", "absent"):
             if node.get(misplaced) is not None:
-                problems.say(f"`{misplaced}` has no meaning for the name of an item", node.place, "leave it out")
+                problems.say(f"`{misplaced}` cannot be used for the name of an item", node.place, "remove it")
         return Column(name=key.text, fields=(field.text,), translations={}, unknown=unknown, item=item, place=key.place)
     known = _field(field, problems)
     if known is None:
@@ -248,7 +258,7 @@ def _column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems:
     for word, written in pairs_at(node, "values", problems):
         value = _value(known, written, problems)
         if fold(word.text) in values:
-            problems.say(f"the word `{word.text}` stands twice", word.place, "case and white space do not count; keep one of them")
+            problems.say(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
         if value is not None:
             values[fold(word.text)] = {known.name: value}
     absent = frozenset(map(fold, words_at(node, "absent", problems)))
@@ -265,15 +275,15 @@ def _column_of_names(
     """A column whose texts give several fields at once."""
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
-            problems.say(f"`{misplaced}` is for a column of one field", node.place, "add the name to `names:`, with `FIELD: none`")
+            problems.say(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
     table = word_at(node, "names", problems)
     if table not in tables:
-        problems.say(f"`{table}` is not a table of names", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
+        problems.say(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
         return None
     entries, fields, gives = tables[table].entries, tables[table].fields, tables[table].gives
     beside = word_at(node, "with", problems) if node.get("with") is not None else None
     if len({listing_of(name) for name in fields}) > 1 or not fields:
-        problems.say(f"the names of `{table}` give fields of the deployment and of its items", node.place, "make two tables")
+        problems.say(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
     quiet = node.get("others") is not None and word_at(node, "others", problems, ("ignored",)) == "ignored"
     return Column(
@@ -310,12 +320,14 @@ def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness,
                 if isinstance(value, Scalar) and value.text in _TRUTHS:
                     words[fold(word.text)] = _TRUTHS[value.text]
                 else:
-                    problems.say("`values` of `complete` are `true` and `false`", value.place, "write `values: {Y: true, N: false}`")
+                    problems.say(
+                        "the `values` of `complete` must be `true` and `false`", value.place, "write `values: {Y: true, N: false}`"
+                    )
             column, count = (word_at(node, part, problems) if node.get(part) is not None else None for part in ("column", "count"))
             found.append(Completeness(listing=key.text, always=False, column=column, words=words, number_column=count, place=key.place))
         else:
-            hint = "write `true`, `false`, `despite-lost-rows`, `{column: NAME}`, or `{count: NAME}` for a column with their number"
-            problems.say(f"`complete` does not say when all {key.text} are named", node.place, hint)
+            hint = "write `true`, `false`, `despite-lost-rows`, `{column: NAME}`, or `{count: NAME}` for a column with the item count"
+            problems.say(f"`complete` does not specify when the list of {key.text} is complete", node.place, hint)
     return tuple(found)
 
 
@@ -327,25 +339,27 @@ def _check_together(made: InventoryMapping, problems: Problems) -> None:
             first = given.setdefault((field, column.item), column)
             # Several columns may say the same thing in part (a name and a service pack); two columns for one field alone are a slip.
             if first is not column and len(first.fields) == len(column.fields) == 1:
-                hint = f"the column `{first.name}` gives it at line {first.place.line}; keep one of them"
-                problems.say(f"`{field}` is given by two columns", column.place, hint)
+                hint = f"the column `{first.name}` sets it on line {first.place.line}; keep one of them"
+                problems.say(f"`{field}` is set by two columns", column.place, hint)
     if made.without_key is not None and (made.machine is None or made.members is not None):
-        hint = "write `rows: node`, map a column to `nodes.name`, and leave out `clusters`"
-        problems.say("`without_key` is for rows that name a machine and its cluster", made.place, hint)
+        hint = "write `rows: node`, map a column to `nodes.name`, and remove `clusters`"
+        problems.say("`without_key` applies only to rows with a machine and its cluster", made.place, hint)
     if made.instance and made.rows != "node":
-        problems.say("`instance` is for rows that name a machine", made.place, "write `rows: node`, or add the column to `key`")
+        problems.say(
+            "`instance` applies only to rows that describe a machine", made.place, "write `rows: node`, or add the column to `key`"
+        )
     for field in made.everywhere:
         if listing_of(field) not in (None, *made.listings):
-            problems.say(f"`everywhere` gives `{field}`, but no column gives {listing_of(field)}", made.place, "map one, or leave this out")
+            problems.say(f"`everywhere` sets `{field}`, but no column maps to {listing_of(field)}", made.place, "map one, or remove this")
     spread = {column.listing for column in made.columns if column.item is not None}
     lists = [each.listing for each in made.lists]
     for each in made.lists:
         if lists.count(each.listing) > 1 or each.listing in spread:
-            problems.say(f"the {each.listing} are given in two ways", each.place, "keep one `each` for a list, or columns with `item`")
+            problems.say(f"the {each.listing} are mapped in two ways", each.place, "keep one `each` for a list, or columns with `item`")
     for complete in made.complete:
         if complete.listing not in {*spread, *lists, *(["nodes"] if made.rows == "node" else [])}:
-            hint = f"map a column to `{complete.listing}.name`, or leave this out"
-            problems.say(f"`complete` speaks of {complete.listing}, which no column gives", complete.place, hint)
+            hint = f"map a column to `{complete.listing}.name`, or remove this"
+            problems.say(f"`complete` refers to {complete.listing}, but no column maps to them", complete.place, hint)
 
 
 def _csv(tree: Table, problems: Problems) -> tuple[str | None, str | None]:
@@ -358,11 +372,13 @@ def _csv(tree: Table, problems: Problems) -> tuple[str | None, str | None]:
             encoding = text.lower()
         elif key.text in ("delimiter", "encoding"):
             hint = (
-                'one character, as ";", or `tab`' if key.text == "delimiter" else near(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}")
+                'one character, such as ";", or `tab`'
+                if key.text == "delimiter"
+                else near(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}")
             )
             problems.say(f"`{text}` is not {'a delimiter' if key.text == 'delimiter' else 'an encoding'}", node.place, hint)
         else:
-            problems.say(f"unknown key `{key.text}`", key.place, "keys here: delimiter, encoding")
+            problems.say(f"unknown key `{key.text}`", key.place, "valid keys: delimiter, encoding")
     return delimiter, encoding
 
 
@@ -379,7 +395,7 @@ def _dates(tree: Table, problems: Problems) -> str | None:
     text = node.text if isinstance(node, Scalar) else ""
     order = "".join(dict.fromkeys(one for one in text.lower() if one in "dmy"))
     if node is not None and order not in ("dmy", "mdy", "ymd"):
-        problems.say(f"`{text}` is not a form of dates", node.place, "write `dates: DD.MM.YYYY`, `MM/DD/YYYY` or `YYYY-MM-DD`")
+        problems.say(f"`{text}` is not a date format", node.place, "write `dates: DD.MM.YYYY`, `MM/DD/YYYY` or `YYYY-MM-DD`")
         return None
     return order or None
 
@@ -408,7 +424,7 @@ def _members(tree: Table, rows: str, problems: Problems) -> Members | None:
     if node is None:
         return None
     if not isinstance(node, Table) or rows != "node":
-        what = "names a file and two of its columns" if rows == "node" else "has no meaning where one row is a deployment"
+        what = "must specify a file and two of its columns" if rows == "node" else "cannot be used with `rows: deployment`"
         problems.say(f"`clusters` {what}", node.place, "write `rows: node` and `clusters: {file: FILE, node: COLUMN, cluster: COLUMN}`")
         return None
     known_keys(node, ("file", "node", "cluster"), problems)
@@ -419,7 +435,7 @@ def _join(tree: Table, problems: Problems) -> Join | None:
     node = tree.get("join")
     if not isinstance(node, Table):
         if node is not None:
-            problems.say("`join` names a sheet and two columns", node.place, "write `join: {sheet: NAME, column: COLUMN, matches: COLUMN}`")
+            problems.say("`join` needs a sheet and two columns", node.place, "write `join: {sheet: NAME, column: COLUMN, matches: COLUMN}`")
         return None
     known_keys(node, ("sheet", "column", "matches"), problems)
     return Join(word_at(node, "sheet", problems), word_at(node, "column", problems), word_at(node, "matches", problems), node.place)
@@ -430,9 +446,9 @@ def _key(tree: Table, problems: Problems) -> tuple[str, ...]:
     names = [node] if isinstance(node, Scalar) else node.items if isinstance(node, Items) else []
     words = tuple(name.text for name in names if isinstance(name, Scalar) and name.text)
     if not words or len(words) != len(names):
-        problems.say("`key` is missing, or no column", (node or tree).place, "write `key: COLUMN`, or `key: [COLUMN, COLUMN]`")
+        problems.say("`key` is missing or is not a column name", (node or tree).place, "write `key: COLUMN`, or `key: [COLUMN, COLUMN]`")
     for twice in sorted({word for word in words if words.count(word) > 1}):
-        problems.say(f"the column `{twice}` stands twice in `key`", (node or tree).place, "keep it once")
+        problems.say(f"the column `{twice}` appears twice in `key`", (node or tree).place, "keep it once")
     return words
 
 

@@ -16,9 +16,13 @@ from supportable.facts.deployment import redacted
 EXAMPLES_AT_MOST = 1000
 DIFFERENT_AT_MOST = 100_000
 SHOWN_AT_MOST = 200
-ALONE = "each machine is judged alone, because no column names its cluster"
-SOME_ALONE = "machines of which no cluster is named are judged alone"
-INSTANCES = "each instance is judged by itself"
+ALONE, SOME_ALONE, INSTANCES = "ungrouped", "partly-ungrouped", "by-instance"
+GROUPING_NOTES = {
+    ALONE: "each machine is checked on its own, because no column identifies its cluster",
+    SOME_ALONE: "machines without a cluster name are checked on their own",
+    INSTANCES: "each instance is checked separately",
+}
+"""The note shown for each case in which a deployment is not a whole cluster."""
 
 
 class SetAside(NamedTuple):
@@ -72,6 +76,8 @@ class InventoryReport(NamedTuple):
     """Deployments of which neither the release of a system nor that of an application was read."""
     likely_column: str | None = None
     """Where no release was read at all: the column that seems to hold them."""
+    grouping: frozenset[str] = frozenset()
+    """The keys of `GROUPING_NOTES` that apply; empty if every deployment is a cluster."""
 
 
 class Tally:
@@ -85,6 +91,7 @@ class Tally:
         self._aside: list[SetAside] = []
         self._reasons: Counter[str] = Counter()
         self._notes: dict[str, None] = {}
+        self._grouping: set[str] = set()
         self.lost = False
         """Whether any row was set aside that may have been a node."""
         self._unknown: Counter[tuple[str, str]] = Counter()
@@ -102,6 +109,11 @@ class Tally:
     def note(self, text: str) -> None:
         """Note what was understood of the form of a file."""
         self._notes[text] = None
+
+    def note_grouping(self, case: str) -> None:
+        """Record that some deployments are not whole clusters; `case` is a key of `GROUPING_NOTES`."""
+        self._grouping.add(case)
+        self.note(GROUPING_NOTES[case])
 
     def set_aside(self, place: Place, reason: str, kind: str | None = None, rows: int = 1, *, lost: bool = True) -> None:
         """Note a row that was not taken; reasons of one kind are counted together. Titles, totals and empty rows are no loss."""
@@ -170,6 +182,7 @@ class Tally:
             notes=tuple(self._notes),
             without_release=self.without_release,
             likely_column=self.likely_column,
+            grouping=frozenset(self._grouping),
         )
 
 

@@ -41,7 +41,7 @@ def without_headers(table: Any, place: Place, tally: Tally) -> Any:
         again = pc.and_(again, pc.equal(pc.utf8_trim(column, ' "\ufeff'), name).fill_null(False))
         if not again.true_count:
             return table
-    tally.set_aside(place, "the header once more", rows=again.true_count, lost=False)
+    tally.set_aside(place, "a repeated header", rows=again.true_count, lost=False)
     return table.filter(pc.invert(again))
 
 
@@ -57,7 +57,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
         out = pyarrow.array(gone, pyarrow.bool_()).take(distinct.indices).fill_null(False)
         if out.true_count:
             for text, count in ((one["values"], one["counts"]) for one in pc.value_counts(texts.filter(out)).to_pylist()):
-                reason = f"left out, as the mapping says: `{name}` is `{text}`"
+                reason = f"excluded by the mapping: `{name}` is `{text}`"
                 tally.set_aside(place, reason, reason, count, lost=False)
             table = table.filter(pc.invert(out))
     return table
@@ -78,7 +78,7 @@ def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], 
         for reason, rows, lost in (
             ("an empty row", empty, False),
             (without, ~empty & node, True),
-            ("a row without a key and a node, such as a title or a total", ~empty & ~node, False),
+            ("a row with neither a key nor a node, such as a title or a total", ~empty & ~node, False),
         ):
             if rows.any():
                 tally.set_aside(place, reason, reason, int(rows.sum()), lost=lost)
@@ -88,7 +88,7 @@ def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], 
         cells = [table.column(one)[row].as_py() for one in others]
         if all(cell is None or (isinstance(cell, str) and (not cell.strip() or _NUMBER.fullmatch(cell.strip()))) for cell in cells):
             sound[row] = False
-            reason = "a total, a footer or a line between others"
+            reason = "a total, a footer or a separator line"
             tally.set_aside(place, f"{reason}: `{keys[row].as_py()}`", reason, lost=False)
     return pyarrow.array(sound)
 

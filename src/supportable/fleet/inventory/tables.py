@@ -25,7 +25,7 @@ def table_source(where: str, workspace: Workspace) -> DuckdbTable | SqliteTable 
         return PostgresqlTable(head, table)
     path = Path(head.partition(":")[2])
     if not path.is_file():
-        raise UsageError(f"there is no file `{path}`", None, f"write `{kind}:FILE#TABLE`")
+        raise UsageError(f"file `{path}` not found", None, f"write `{kind}:FILE#TABLE`")
     return DuckdbTable(path, table, workspace) if kind == "duckdb" else SqliteTable(path, table)
 
 
@@ -35,7 +35,7 @@ def table_named(where: str) -> tuple[str, str, str]:
     kind = where.partition(":")[0]
     if not mark or not table or not head.partition(":")[2]:
         example = "postgresql://USER@HOST/DATABASE#TABLE" if kind.startswith("postgres") else f"{kind}:FILE#TABLE"
-        raise UsageError(f"no table of the {kind} database is named", None, f"write `{example}`")
+        raise UsageError(f"no table is specified for the {kind} database", None, f"write `{example}`")
     return kind, head, table
 
 
@@ -177,7 +177,7 @@ class PostgresqlTable:
 
     def _error_of(self, error: Any) -> InventoryError:
         """Say what the server says of the statement, which holds no secret."""
-        said = error.diag.message_primary or "the server went away in the middle"
+        said = error.diag.message_primary or "the connection to the server was lost"
         return InventoryError(f"the table cannot be read: {first_line(Exception(said))}", self.place)
 
 
@@ -197,7 +197,7 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
     try:
         return psycopg.connect(autocommit=True, **settings), place
     except psycopg.Error as error:
-        hint = "is the server running, and the URL right? the password may stand in PGPASSWORD"
+        hint = "check the URL and that the server is running; you can set the password in PGPASSWORD"
         raise failed(f"cannot be reached{reason_told(str(error), parameters)}", place, hint) from None
 
 
@@ -209,5 +209,5 @@ def _texts(rows: Sequence[tuple[Any, ...]], names: Sequence[str]) -> Any:
 
 
 def _no_table(table: str, tables: Sequence[str], place: Place) -> InventoryError:
-    near, there = nearest(table, tables), f"tables there: {', '.join(tables[:20]) or 'none'}"
-    return InventoryError(f"there is no table `{table}`", place, f"did you mean `{near}`? {there}" if near else there)
+    near, there = nearest(table, tables), f"available tables: {', '.join(tables[:20]) or 'none'}"
+    return InventoryError(f"table `{table}` not found", place, f"did you mean `{near}`? {there}" if near else there)

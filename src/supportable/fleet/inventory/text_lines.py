@@ -94,7 +94,7 @@ def records(path: Path, how: Decoding, delimiter: str | None, columns: int | Non
         number, text = first
         if text is None:
             ahead.popleft()
-            yield Record(number, "", wrong="characters that are not of the encoding of the file")
+            yield Record(number, "", wrong="characters that are invalid in the file's encoding")
             continue
         last = 0
         if text.count('"') & 1 and delimiter is not None and _cells(text, delimiter) == columns:
@@ -108,7 +108,7 @@ def records(path: Path, how: Decoding, delimiter: str | None, columns: int | Non
             joined = " ".join(line or "" for _, line in list(ahead)[: last + 1])
             if not last or (delimiter is not None and columns is not None and _cells(joined, delimiter) != columns):
                 ahead.popleft()
-                yield Record(number, text, wrong="a quote that does not end where the column ends")
+                yield Record(number, text, wrong="a quote that is not closed at the end of the cell")
                 continue
             text = joined
         for _ in range(last + 1):

@@ -40,13 +40,13 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
             book = calamine.CalamineWorkbook.from_filelike(file)
             sheets = {one.name: book.get_sheet_by_name(one.name) for one in book.sheets_metadata if _shown(one) or one.name == name}
     except (calamine.CalamineError, OSError, ValueError) as error:
-        said = "it has a password" if isinstance(error, calamine.PasswordError) else str(error).splitlines()[0]
+        said = "it is password-protected" if isinstance(error, calamine.PasswordError) else str(error).splitlines()[0]
         raise InventoryError(f"the workbook cannot be read: {said}", Place(str(path)), "save the sheet as CSV") from None
     filled = [one for one, sheet in sheets.items() if sheet.height > 1]
     if name is not None and name not in sheets:
         near = nearest(name, sheets)
-        there = f"sheets there: {', '.join(sheets)}"
-        raise InventoryError(f"there is no sheet `{name}`", Place(str(path)), f"did you mean `{near}`? {there}" if near else there)
+        there = f"available sheets: {', '.join(sheets)}"
+        raise InventoryError(f"sheet `{name}` not found", Place(str(path)), f"did you mean `{near}`? {there}" if near else there)
     if not filled:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")
     chosen = name or max(filled, key=lambda one: (one.endswith("vInfo"), sheets[one].width, -filled.index(one)))

@@ -34,7 +34,7 @@ class Workspace:
             self._folder = tempfile.TemporaryDirectory(prefix="supportable-", dir=folder)
         except OSError as error:
             raise InventoryError(
-                f"no folder for temporary files can be made: {reason_of(error)}", hint="free some room, or set TMPDIR"
+                f"cannot create a temporary folder: {reason_of(error)}", hint="free some disk space, or set TMPDIR"
             ) from None
         self.folder = Path(self._folder.name)
         self.connection = self.connect()
@@ -87,11 +87,11 @@ def explain_errors(place: Place, what: str) -> Iterator[None]:
     try:
         yield
     except duckdb.OutOfMemoryException:
-        hint = "free room in the folder for temporary files, or set TMPDIR to a larger one"
-        raise InventoryError("there is not enough memory and room on the disk to sort the rows", place, hint) from None
+        hint = "free space in the temporary folder, or set TMPDIR to a larger one"
+        raise InventoryError("there is not enough memory or disk space to sort the rows", place, hint) from None
     except duckdb.IOException as error:
         if "No space left" in str(error):
-            raise InventoryError("the disk is full", place, "free some room, then repeat; nothing was written") from None
+            raise InventoryError("the disk is full", place, "free some disk space and try again; nothing was written") from None
         raise InventoryError(f"{what}: {first_line(error)}", place) from None
     except (duckdb.Error, pyarrow.ArrowException, OSError, EOFError, UnicodeError, zlib.error) as error:
         why = getattr(error, "strerror", None) or first_line(error)

@@ -33,7 +33,7 @@ _INTEGERS = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32
 _DUCKDB = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
 _POSTGRESQL = ("smallint", "smallint", "integer", "bigint")
 """By the smallest size that holds the integers of a type."""
-_MIND = "name another table, or remove that one yourself; it was left as it is"
+_MIND = "specify another table, or drop this one yourself; it was not changed"
 
 
 class _Database(Protocol):
@@ -47,7 +47,7 @@ def open_table(where: str, schema: pyarrow.Schema) -> Iterator[Writer]:
     kind, head, table = table_named(where)
     parts = table.split(".")
     if len(parts) > 2 or not all(parts):
-        raise UsageError(f"`{table}` names no table", None, "write TABLE, or SCHEMA.TABLE")
+        raise UsageError(f"`{table}` is not a valid table name", None, "write TABLE, or SCHEMA.TABLE")
     database: _Database
     if kind.startswith("postgres"):
         database = _Postgresql(head, parts, schema)
@@ -87,7 +87,7 @@ class _Waiting:
             self._file.close()
 
     def _explain_errors(self) -> Any:
-        return explain_errors(self._place, "the rows cannot wait in the folder for temporary files, which TMPDIR names")
+        return explain_errors(self._place, "cannot write the rows to the temporary folder (TMPDIR)")
 
 
 class _File(ABC):
@@ -102,7 +102,7 @@ class _File(ABC):
         with explain_errors(self.place):
             self.path = real_target(path)
         if len(parts) == 2 and parts[0].lower() != "main" and (not self.path.exists() or not self.has_schemas):
-            raise UsageError(f"there is no schema `{parts[0]}`", self.place, f"write `#{parts[1]}`")
+            raise UsageError(f"schema `{parts[0]}` does not exist", self.place, f"write `#{parts[1]}`")
         self.name = quoted(parts[-1]) if len(parts) == 1 else ".".join(map(quoted, parts))
 
     has_schemas = False
@@ -252,9 +252,9 @@ class _Sqlite(_File):
 _SQLITE_SAID = {
     sqlite3.SQLITE_BUSY: f"another program has locked the file (waited {BUSY_S:g} s)",
     sqlite3.SQLITE_FULL: "the disk is full",
-    sqlite3.SQLITE_IOERR: "the disk refuses (full?)",
-    sqlite3.SQLITE_READONLY: "the file can only be read",
-    sqlite3.SQLITE_NOTADB: "the file is no SQLite database",
+    sqlite3.SQLITE_IOERR: "disk I/O error (is the disk full?)",
+    sqlite3.SQLITE_READONLY: "the file is read-only",
+    sqlite3.SQLITE_NOTADB: "the file is not an SQLite database",
 }
 
 
@@ -264,7 +264,7 @@ class _Postgresql:
     def __init__(self, url: str, parts: Sequence[str], schema: Any) -> None:
         self.url, self.parts = url, parts
         if any(len(part.encode()) > 63 for part in parts):
-            raise UsageError("names of PostgreSQL have at most 63 bytes", None, "name a shorter table")
+            raise UsageError("PostgreSQL names are limited to 63 bytes", None, "use a shorter name")
         self.columns = {column.name: self.type_of(column.type) for column in schema}
         self.name = ".".join(map(quoted, parts))
 
@@ -327,19 +327,19 @@ class _Postgresql:
     def _error_of(self, error: Any, gone: bool) -> OutputError:
         """Say what the server says of the statement, which holds no secret."""
         if gone or (error.sqlstate or "57P")[:3] == "57P":
-            unsure = "look at the table: it holds all rows, or is as it was"
-            return OutputError("the server went away in the middle", self.place, unsure if self._committing else NOTHING_WRITTEN)
+            unsure = "check the table: it either contains all rows or is unchanged"
+            return OutputError("the connection to the server was lost", self.place, unsure if self._committing else NOTHING_WRITTEN)
         what, hint = _POSTGRESQL_SAID.get(error.sqlstate, ("", ""))
         said = what or first_line(Exception(error.diag.message_primary or type(error).__name__))
         return OutputError(f"cannot be written: {said}", self.place, hint or NOTHING_WRITTEN)
 
 
 _POSTGRESQL_SAID = {
-    "22021": ("a text holds the character NUL, which PostgreSQL does not keep", f"{NOTHING_WRITTEN}; write to a file, SQLite or DuckDB"),
-    "3F000": ("there is no such schema", "make it first (CREATE SCHEMA), or name the table alone"),
-    "53100": ("the disk of the server is full", ""),
+    "22021": ("a value contains a NUL character, which PostgreSQL cannot store", f"{NOTHING_WRITTEN}; write to a file, SQLite or DuckDB"),
+    "3F000": ("the schema does not exist", "create it first (CREATE SCHEMA), or specify only the table"),
+    "53100": ("the server's disk is full", ""),
     "55P03": (f"another program has locked the table (waited {BUSY_S:g} s)", ""),
-    "42501": ("the server does not let this user make the table", "have its administrator grant CREATE on the schema"),
+    "42501": ("this user is not allowed to create the table", "ask the administrator to grant CREATE on the schema"),
 }
 """By SQLSTATE (PostgreSQL manual, appendix A)."""
 
@@ -355,12 +355,12 @@ def _any_row(name: str) -> str:
 def _check_same(there: Mapping[str, str], wanted: Mapping[str, str], table: bool, place: Place) -> None:
     """Refuse to add rows to what is no table, or has other columns."""
     if not table:
-        raise OutputError("there is something of that name already, and it is no table", place, _MIND)
+        raise OutputError("an object with that name already exists and is not a table", place, _MIND)
     if list(there.items()) != list(wanted.items()):
-        raise OutputError("there is a table of that name already, with other columns", place, _MIND)
+        raise OutputError("the table already exists with different columns", place, _MIND)
 
 
 def _check_empty(row: object, place: Place) -> None:
     """Refuse to add rows to rows."""
     if row is not None:
-        raise OutputError("there is a table of that name already, and it holds rows", place, _MIND)
+        raise OutputError("the table already exists and is not empty", place, _MIND)

@@ -28,14 +28,14 @@ if TYPE_CHECKING:
 
     from supportable.fleet.output.writer import Writer
 
-NOTHING_WRITTEN = "nothing was written, and what was there before is as it was"
+NOTHING_WRITTEN = "nothing was written; existing data is unchanged"
 GZIP_LEVEL = 3
 """Above it, packing takes longer than all the rest (`bench/README.md`)."""
 
 _REASONS = {
     errno.ENOSPC: "the disk is full",
-    errno.EDQUOT: "the quota of the disk is used up",
-    errno.EFBIG: "the file may not grow that large",
+    errno.EDQUOT: "the disk quota is exceeded",
+    errno.EFBIG: "the file size limit is exceeded",
 }
 
 
@@ -176,10 +176,10 @@ def real_target(path: Path) -> Path:
     if real.is_symlink():
         raise OSError(errno.ELOOP, os.strerror(errno.ELOOP))
     if not real.parent.is_dir():
-        raise NotADirectoryError(errno.ENOTDIR, f"there is no folder `{path.parent}`")
+        raise NotADirectoryError(errno.ENOTDIR, f"the folder `{path.parent}` does not exist")
     if real.exists():
         if not real.is_file():
-            raise OSError(errno.EINVAL, "it is a directory" if real.is_dir() else "it is no file")
+            raise OSError(errno.EINVAL, "it is a directory" if real.is_dir() else "it is not a regular file")
         if not os.access(real, os.W_OK, effective_ids=os.access in os.supports_effective_ids):
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
     return real

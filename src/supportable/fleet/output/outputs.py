@@ -69,7 +69,7 @@ def open_output(where: str, schema: pyarrow.Schema) -> Iterator[Output]:
     named, spreadsheet = where.startswith(DATABASES), where.startswith(SPREADSHEET)
     endings = (".csv",) if spreadsheet else ENDINGS
     if not named and not Path(where).name.lower().endswith(endings):
-        raise UsageError(f"the format of `{where}` is not clear from its ending", None, f"name {FORMS}")
+        raise UsageError(f"cannot tell the format of `{where}` from its extension", None, f"specify {FORMS}")
     require_libraries()
     _check_types(schema)
     if named:
@@ -94,4 +94,4 @@ def _check_types(schema: Any) -> None:
         kind = column.type.value_type if types.is_list(column.type) else column.type
         single = kind is column.type and (types.is_boolean(kind) or types.is_date32(kind) or (types.is_integer(kind) and kind != "uint64"))
         if not (types.is_string(kind) or single):
-            raise TypeError(f"column {column.name}: {column.type} is no type of an output")
+            raise TypeError(f"column {column.name}: {column.type} is not a supported output type")

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from supportable.answer.sentences import day_in_words
+from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.headline import CHANGED, diff_headline, lost_on_sides
 from supportable.fleet.reports.text import counted_line, reason_lines, unread
-from supportable.fleet.reports.words import KINDS_OF_MANY, kind_of, owed, owed_in_all
+from supportable.fleet.reports.words import change_in_words, kind_of, owed, owed_in_all
 from supportable.fleet.results import KINDS, FleetDiff, IssuerDiff, Shares, Side
-from supportable.pages.levels import added_up, by_level
+from supportable.pages.levels import added_up, by_level, level_words
 from supportable.pages.numbers import many, number
 from supportable.pages.words import filled, printable
 
@@ -27,39 +29,38 @@ def render_diff(found: FleetDiff, width: int = 80, full: bool = False) -> str:
         if change.kind != kind:
             kind = change.kind
             lines += [CHANGED[kind][0].upper() + CHANGED[kind][1:]]
-        lines += counted_line(change.deployments, printable(f"{change.why} Such as {', '.join(change.keys[:3])}."), width)
+        lines += counted_line(change.deployments, printable(f"{change.why} For example: {', '.join(change.keys[:3])}."), width)
     shown = [one for one in found.issuers if full or found.changed is None or one.changes]
-    lines += ["", "By issuer, with nothing taken for ordinary"] if shown else []
+    lines += ["", "By vendor, without assumptions"] if shown else []
     for one in shown:
         lines += ["", *_issuer(one, found.says, width)]
     if not found.issuers:
-        lines += ["", "No pack was asked."]
+        lines += ["", "No policy pack was selected."]
     places = [""] if len(found.reports) == 1 else [f": {printable(side.where)}" for side in (found.before, found.after)]
     for place, report in zip(places, found.reports, strict=False):
-        lines += ["", *filled(f"Not read, or not understood{place}", width, 0, 2), *unread(report, width)]
+        lines += ["", *filled(f"Inventory data quality{place}", width, 0, 2), *unread(report, width)]
     return "\n".join(lines) + "\n"
 
 
 def _side(name: str, side: Side, width: int) -> Iterator[str]:
-    dates = f"judged for {side.as_of} by what was published until {side.known}"
-    yield from filled(f"{name}: {printable(side.where)}, by {printable(side.packs)}, {dates}", width, 0, 2)
+    dates = f"as of {day_in_words(side.as_of)}, with policies published up to {day_in_words(side.known)}"
+    yield from filled(f"{name}: {printable(side.where)}, checked against {printable(side.packs)} {dates}", width, 0, 2)
 
 
 def _issuer(one: IssuerDiff, says: Mapping[str, str], width: int) -> Iterator[str]:
-    yield printable(one.issuer)
+    yield printable(issuer_name(one.issuer))
     moved = sum(change.move.deployments for change in one.changes)
     yield f"  {many(moved)} changed" if moved else "  nothing changed"
     yield from _levels(one)
     if one.changes:
-        yield from filled(f"owed to {_owed(owed_in_all(one.changes))}", width, 2, 4)
-        yield "Moves"
+        yield from filled(f"caused by {_owed(owed_in_all(one.changes))}", width, 2, 4)
+        yield "Level changes"
     for move, shares in one.changes:
-        kind = kind_of(move.kind, move.deployments)
-        words = f"{kind}: {move.before} -> {move.after}; owed to {_owed(shares)}; such as `{printable(move.key)}`"
+        words = f"{change_in_words(move)}; caused by {_owed(shares)}; for example `{printable(move.key)}`"
         yield from counted_line(move.deployments, words, width)
     for kind in (*KINDS, *(kind for kind in one.because if kind not in KINDS)):
         if one.because.get(kind):
-            yield f"Behind those that {KINDS_OF_MANY.get(kind, kind)}"
+            yield f"Rules responsible for deployments that {kind_of(kind, 2)}"
             yield from reason_lines(one.because[kind], says, width)
 
 
@@ -75,4 +76,4 @@ def _levels(one: IssuerDiff) -> Iterator[str]:
     for name in names:
         before, after = one.before.get(name, 0), one.after.get(name, 0)
         change = f"{'+' if after > before else ''}{number(after - before)}"
-        yield f"  {name:<12}{number(before):>16}{number(after):>16}{change:>16}"
+        yield f"  {level_words(name):<12}{number(before):>16}{number(after):>16}{change:>16}"

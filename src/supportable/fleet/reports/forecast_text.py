@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from supportable.answer.sentences import day_in_words
+from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.headline import (
     about_rows,
     answers_in_words,
@@ -17,45 +19,47 @@ from supportable.fleet.reports.headline import (
     other_falls,
 )
 from supportable.fleet.reports.text import MORE, counted_line, loss_lines, reason_lines, unread
-from supportable.fleet.reports.words import kind_of, next_drop, turn_words
+from supportable.fleet.reports.words import change_in_words, next_drop, turn_words
 from supportable.fleet.results import FleetForecast, IssuerForecast, Turn
-from supportable.pages.levels import added_up, by_level
+from supportable.pages.levels import added_up, by_level, level_words
 from supportable.pages.numbers import many, number
 from supportable.pages.words import filled, printable
 
 
 def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -> str:
     """Return the forecast of `fleet forecast`; the strict levels stand in it where there is nothing else to say, or with `full`."""
-    dates = f"from {found.first} to {found.until} if nobody changes anything, by what was published until {found.known}"
+    first, until, known = map(day_in_words, (found.first, found.until, found.known))
+    dates = f"from {first} to {until} if nothing is changed, based on policies published up to {known}"
     lines = filled(f"{printable(found.where)}: {counted_in_words(found.report)}, {dates}", width, 0, 2)
     for said in (*answers_in_words(found.answers, found.report), forecast_headline(found), *about_rows(found.report)):
         lines += filled(printable(said), width, 0, 2)
     # With answers, the strict levels and their clauses are detail.
     brief = bool(found.losses) or found.answers is not None
     if found.losses or (brief and other_falls(found)):
-        lines += ["", "What leaves support", *loss_lines(found.losses, width)]
+        lines += ["", "Upcoming end-of-support dates", *loss_lines(found.losses, width)]
         for issuer, turn in other_falls(found):
             lines += [*filled(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, found.says, width)]
     if full or not (brief or no_release(found.report)):
-        lines += ["", "By issuer, with nothing assumed"]
+        lines += ["", "By vendor, without assumptions"]
         for one in found.issuers:
             lines += ["", *_issuer(one, found, width)]
     if not found.issuers:
-        lines += ["", "No pack was asked."]
-    lines += ["", "Not read, or not understood", *unread(found.report, width)]
+        lines += ["", "No policy pack was selected."]
+    lines += ["", "Inventory data quality", *unread(found.report, width)]
     if brief and not full:
         lines += ["", *filled(MORE, width, 0, 2)]
     return "\n".join(lines) + "\n"
 
 
 def _issuer(one: IssuerForecast, found: FleetForecast, width: int) -> Iterator[str]:
-    yield printable(one.issuer)
+    yield printable(issuer_name(one.issuer))
     drop = next_drop(one)
     if drop is not None:
-        yield from filled(f"next drop: {drop.day}, {many(drop.falling)}", width, 2, 4)
+        yield from filled(f"next drop in support: {day_in_words(drop.day)}, {many(drop.falling)}", width, 2, 4)
     else:
         judged = any(count for _, levels in one.steps for count in levels.values())
-        yield f"  {'no deployment falls' if one.turns else 'nothing moves'} until {found.until}" if judged else "  no deployment was judged"
+        outlook = "no deployment drops to a lower level" if one.turns else "no changes"
+        yield f"  {outlook} up to {day_in_words(found.until)}" if judged else "  no deployment was checked"
     yield from _steps(one)
     for turn in one.turns:
         yield from _turn(turn, found.says, width)
@@ -66,21 +70,21 @@ def _steps(one: IssuerForecast) -> Iterator[str]:
     names = [level for level, _ in by_level(added_up(levels for _, levels in one.steps))]
     if not names:
         return
-    wide = [max(len(name), *(len(number(levels.get(name, 0))) for _, levels in one.steps)) for name in names]
-    yield "  " + "  ".join([f"{'from':<10}", *(f"{name:>{room}}" for name, room in zip(names, wide, strict=True))])
+    wide = [max(len(level_words(name)), *(len(number(levels.get(name, 0))) for _, levels in one.steps)) for name in names]
+    yield "  " + "  ".join([f"{'from':<17}", *(f"{level_words(name):>{room}}" for name, room in zip(names, wide, strict=True))])
     for day, levels in one.steps:
         cells = (f"{number(levels.get(name, 0)):>{room}}" for name, room in zip(names, wide, strict=True))
-        yield "  " + "  ".join([f"{day:<10}", *cells])
+        yield "  " + "  ".join([f"{day_in_words(day):<17}", *cells])
 
 
 def _turn(turn: Turn, says: Mapping[str, str], width: int) -> Iterator[str]:
-    yield from filled(f"{turn.day}: {turn_words(turn)}", width, 0, 2)
+    yield from filled(f"{day_in_words(turn.day)}: {turn_words(turn)}", width, 0, 2)
     for move in turn.moves:
-        words = f"{kind_of(move.kind, move.deployments)}: {move.before} -> {move.after}; such as `{printable(move.key)}`"
+        words = f"{change_in_words(move)}; for example `{printable(move.key)}`"
         yield from counted_line(move.deployments, words, width)
     if turn.falls_because:
-        yield "  they fall because of"
+        yield "  reasons for the drop"
         yield from reason_lines(turn.falls_because, says, width)
     if turn.others_because:
-        yield "  the others move because of" if turn.falling else "  they move because of"
+        yield "  reasons for the other changes" if turn.falling else "  reasons for the changes"
         yield from reason_lines(turn.others_because, says, width)

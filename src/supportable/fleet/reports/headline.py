@@ -13,8 +13,9 @@ from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import day_from
 from supportable.fleet.answered import ENDED, IN_SUPPORT, FleetAnswers, Groups, Loss, Matter
-from supportable.fleet.inventory.report import ALONE, INSTANCES, SOME_ALONE
+from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, INSTANCES, SOME_ALONE
 from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast, Turn
+from supportable.pages.html import sentence
 from supportable.pages.numbers import many, number
 from supportable.pages.status import CONDITIONAL
 
@@ -34,7 +35,7 @@ def check_headline(found: FleetCheck) -> str:
         worst = max(found.issuers, key=lambda one: one.levels.get("unsupported", 0), default=None)
         below = worst.levels.get("unsupported", 0) if worst is not None else 0
         if worst is None or not below:
-            return f"No issuer's documents say of any of the {many(whole, noun)} that it is not supported."
+            return f"No vendor's policies list any of the {many(whole, noun)} as unsupported."
         return f"{number(below)} of {many(whole, noun)} {_are(below)} not supported by {issuer_name(worst.issuer)}."
     return _worst(found.answers, whole, noun)
 
@@ -48,28 +49,30 @@ def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
 
 def noun_of(report: Any) -> str:
     """Return what the deployments of an inventory are called: machines, clusters, or systems where they are both, or instances."""
-    if INSTANCES in report.notes or SOME_ALONE in report.notes:
+    if INSTANCES in report.grouping or SOME_ALONE in report.grouping:
         return "system"
-    return "machine" if ALONE in report.notes else "cluster"
+    return "machine" if ALONE in report.grouping else "cluster"
 
 
 def counted_in_words(report: Any) -> str:
     """Return how many deployments were read, for the title of a report."""
-    return many(report.deployments) if noun_of(report) == "cluster" else many(report.deployments, noun_of(report))
+    return many(report.deployments, noun_of(report))
 
 
 def no_release(report: Any) -> str | None:
     """Return the first sentence of any report on an inventory of which no release was read; `None` for every other."""
     if not report.deployments or report.without_release < report.deployments:
         return None
-    where = f"look at the column `{report.likely_column}` in the mapping" if report.likely_column else "no column seems to hold one"
-    return f"No release was read for {many(report.deployments, noun_of(report))}, so no end of support is known: {where}."
+    where = (
+        f"check the column `{report.likely_column}` in the mapping" if report.likely_column else "no column appears to contain a release"
+    )
+    return f"No release was found for {many(report.deployments, noun_of(report))}, so no end-of-support date is known: {where}."
 
 
 def without_release(report: Any) -> Iterator[str]:
     """Yield of how many deployments no release was read, where they are not all."""
     if 0 < report.without_release < report.deployments:
-        yield f"No release was read for {many(report.without_release, noun_of(report))}."
+        yield f"No release was found for {many(report.without_release, noun_of(report))}."
 
 
 def _any_fails(answers: FleetAnswers | None) -> bool:
@@ -81,7 +84,7 @@ def _worst(answers: FleetAnswers, whole: int, noun: str) -> str:
     counted = (
         (bad, f"{_are(bad)} not supported"),
         (limited, f"{'has' if limited == 1 else 'have'} limited support"),
-        (ended, f"{_are(ended)} past the end of support unless an extension was bought"),
+        (ended, f"{_are(ended)} past end of support unless extended support was bought"),
     )
     parts = [(number(count), words) for count, words in counted if count]
     if not parts:
@@ -103,15 +106,19 @@ def the_others(answers: FleetAnswers) -> Iterator[str]:
     """Yield in one sentence how those stand of which nothing is known to fail."""
     counts = shown_apart(answers)
     words = {
-        "supported": "supported as far as is known",
-        CONDITIONAL: "supported with conditions",
-        IN_SUPPORT: "in support by life cycle (no cluster rule was checked)",
-        "open": "open until more is known",
+        "supported": ("is", "are", "supported as far as is known"),
+        CONDITIONAL: ("is", "are", "supported with conditions"),
+        IN_SUPPORT: ("is", "are", "within the support life cycle (no cluster rule was checked)"),
+        "open": ("needs", "need", "more information"),
+        "not-covered": ("is", "are", "not covered by any policy"),
     }
-    parts = [f"{number(counts[status])} {_are(counts[status])} {said}" for status, said in words.items() if counts[status]]
-    parts += [f"no document covers {number(counts['not-covered'])}"] if counts["not-covered"] else []
+    parts = [
+        f"{number(counts[status])} {singular if counts[status] == 1 else plural} {text}"
+        for status, (singular, plural, text) in words.items()
+        if counts[status]
+    ]
     if parts:
-        yield f"{parts[0][0].upper()}{', '.join(parts)[1:]}."
+        yield f"{', '.join(parts)}."
 
 
 def forecast_headline(found: FleetForecast) -> str:
@@ -119,9 +126,9 @@ def forecast_headline(found: FleetForecast) -> str:
     noun = noun_of(found.report)
     for issuer, turn in other_falls(found)[:1]:
         if not found.losses or turn.day <= found.losses[0].day:
-            return f"{fall_words(issuer, turn)}, {many(turn.falling, noun)}."
+            return f"{fall_words(issuer, turn)}, affecting {many(turn.falling, noun)}."
     if not found.losses:
-        return no_release(found.report) or f"Nothing that is known of these {noun}s leaves support until {day_in_words(found.until)}."
+        return no_release(found.report) or f"No known component of these {noun}s reaches end of support by {day_in_words(found.until)}."
     return f"{loss_words(found.losses[0], noun, found.answers)}."
 
 
@@ -134,7 +141,7 @@ def other_falls(found: FleetForecast) -> list[tuple[str, Turn]]:
 
 def fall_words(issuer: str, turn: Turn) -> str:
     """Return from when an issuer supports less."""
-    return f"From {day_in_words(turn.day)}: a rule of {issuer_name(issuer)} is no longer met"
+    return f"From {day_in_words(turn.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
 
 def matter_words(matter: Matter) -> str:
@@ -145,15 +152,22 @@ def matter_words(matter: Matter) -> str:
 def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
     """Return, each under its title, what the answers leave open, with numbers of deployments."""
     titled = (
-        ("What to find out", answers.questions),
-        ("What no document answers", answers.not_covered),
-        ("Assumed for those that are supported", answers.assumed),
+        ("More information needed", answers.questions),
+        ("Not covered by any policy", answers.not_covered),
+        ("Assumptions behind the supported results", answers.assumed),
     )
     return [one for one in titled if one[1]]
 
 
-CHANGED = {"worse": "became worse", "open": "became open", "better": "became better", "new": "new", "gone": "gone"}
-"""How answers changed, said of clusters."""
+CHANGED = {"worse": "got worse", "open": "more information needed", "better": "improved", "new": "new", "gone": "removed"}
+"""The heading for each way in which an answer can change."""
+_CHANGED_VERBS = {
+    "worse": ("got worse", "got worse"),
+    "open": ("now needs more information", "now need more information"),
+    "better": ("improved", "improved"),
+    "new": ("is new", "are new"),
+    "gone": ("was removed", "were removed"),
+}
 
 
 def diff_headline(found: FleetDiff) -> str:
@@ -169,7 +183,7 @@ def diff_headline(found: FleetDiff) -> str:
     told: list[str] = []
     for kind, count in counts.items():
         what = many(count, noun_of(found.reports[-1])) if not told else number(count)
-        told.append(f"{what} {'' if CHANGED[kind].startswith('became') else _are(count) + ' '}{CHANGED[kind]}")
+        told.append(f"{what} {_CHANGED_VERBS[kind][count != 1]}")
     return f"{', '.join(told)}."
 
 
@@ -183,12 +197,12 @@ def loss_words(loss: Loss, noun: str = "cluster", answers: FleetAnswers | None =
     """Return what is lost on a day, and by how many; `answers` tell whether the groups are customers.
 
     >>> loss_words(Loss("2027-01-12", "Windows Server 2016 leaves support", 5, ()))
-    '12 January 2027: Windows Server 2016 leaves support, 5 clusters'
+    'Windows Server 2016 leaves support on 12 January 2027, affecting 5 clusters'
     """
     customers = f" of {many(len(loss.groups), 'customer')}" if len(loss.groups) > 1 else f" of {loss.groups[0][0]}" if loss.groups else ""
     if len(loss.groups) > 1 and answers is not None and answers.label.lower() != "customer":
         customers = f" of {groups_words(loss.groups, 2)}"
-    return f"{day_in_words(loss.day)}: {loss.text}, {many(loss.deployments, noun)}{customers}"
+    return f"{loss.text} on {day_in_words(loss.day)}, affecting {many(loss.deployments, noun)}{customers}"
 
 
 def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
@@ -207,7 +221,7 @@ def lost_rows(report: Any) -> str | None:
         return None
     reasons = "; ".join(f"{reason} ({number(count)})" if count > 1 else reason for reason, count in report.reasons[:_REASONS_SHOWN])
     more = "; and other reasons" if len(report.reasons) > _REASONS_SHOWN else ""
-    return f"{number(report.rows_set_aside)} of {many(report.rows, 'row')} set aside: {reasons}{more}"
+    return f"{number(report.rows_set_aside)} of {many(report.rows, 'row')} skipped: {reasons}{more}"
 
 
 def about_rows(report: Any) -> Iterator[str]:
@@ -217,8 +231,8 @@ def about_rows(report: Any) -> Iterator[str]:
         yield f"{lost}."
     yield from without_release(report)
     for first in report.unknown_names[:1]:
-        yield f"{many(report.unknown_cells, 'cell')} not understood, such as `{first.text}` in `{first.column}`."
-    yield from (f"{note[0].upper()}{note[1:]}." for note in (ALONE, SOME_ALONE) if note in report.notes)
+        yield f"{many(report.unknown_cells, 'cell')} not recognised, such as `{first.text}` in `{first.column}`."
+    yield from (f"{sentence(GROUPING_NOTES[case])}." for case in (ALONE, SOME_ALONE) if case in report.grouping)
 
 
 def beside_headline(found: FleetCheck) -> Iterator[str]:
@@ -231,7 +245,7 @@ def beside_headline(found: FleetCheck) -> Iterator[str]:
         yield found.unanswered
     yield from about_rows(found.report)
     if found.losses:
-        yield f"Next, {loss_words(found.losses[0], noun_of(found.report), found.answers)}."
+        yield f"Next: {loss_words(found.losses[0], noun_of(found.report), found.answers)}."
 
 
 def _are(count: int) -> str:

@@ -70,7 +70,7 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
     "how_to_get": how_to_get,
     "owed": _owed,
     "owed_in_all": owed_in_all,
-    "owed_spoken": lambda shares: "owed to " + ", ".join(f"{name} {text}" for name, text in _owed(shares)),
+    "owed_spoken": lambda shares: "caused by " + ", ".join(f"{name} {text}" for name, text in _owed(shares)),
     "turn_words": turn_words,
     "next_drop": next_drop,
     "vendor": issuer_name,
@@ -97,7 +97,6 @@ def render_check(found: FleetCheck) -> str:
         owners=summary.owner_rows(answers) if answers is not None else [],
         each=_by_standing(answers),
         unread=unread is not None and not (answers and answers.matters),
-        day_in_words=day_in_words,
         matter_words=matter_words,
         open_points=open_points,
         headline=check_headline(found),
@@ -120,7 +119,6 @@ def render_forecast(found: FleetForecast) -> str:
         beside=[*answers_in_words(found.answers, found.report), *about_rows(found.report)],
         falls=[(fall_words(issuer, turn), turn) for issuer, turn in other_falls(found)],
         lasting=lambda loss: _lasting(found, loss.day),
-        day_in_words=day_in_words,
     )
 
 
@@ -140,7 +138,7 @@ def render_diff(found: FleetDiff) -> str:
         wholes=_wholes,
         levels_of=lambda one: [level for level, _ in by_level(added_up((one.before, one.after)))],
         some_below=lambda one: any(part < 0 for change in one.changes for part in change.shares),
-        owed_words_of={"evidence": "another inventory", "policy": "other clauses or publications", "calendar": "another day"},
+        owed_words_of={"evidence": "changed inventory", "policy": "changed or new rules", "calendar": "different date"},
     )
 
 
@@ -154,6 +152,7 @@ def _by_standing(answers: FleetAnswers | None) -> dict[str, list[Answered]]:
 def _page(template: str, found: Any, **values: Any) -> str:
     noun = noun_of(values["reports"][-1][1])
     words = {**_WORDS, "many": lambda count, what=noun: many(count, what)}
+    values["day_in_words"] = day_in_words
     return page(template, words, found=found, noun=noun, bar=_bar, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
 
 

@@ -12,12 +12,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING
 
+from supportable.answer.sentences import day_in_words
 from supportable.errors import SupportableError
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import day_from
 from supportable.fleet.reports.headline import groups_words, noun_of
 from supportable.fleet.reports.text import clause_words
-from supportable.fleet.reports.words import kind_of, turn_words
+from supportable.fleet.reports.words import change_in_words, kind_of, turn_words
 from supportable.fleet.results import FleetForecast, Reason, Turn
 from supportable.pages.numbers import many, number
 from supportable.pages.words import printable
@@ -38,7 +39,7 @@ def render_forecast(found: FleetForecast) -> str:
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
-    calendar.add("x-wr-calname", f"Support of {printable(found.where)}")
+    calendar.add("x-wr-calname", f"Support dates for {printable(found.where)}")
     ends = {one.day for one in found.losses}
     # What a level does on the first day without support is no second event: the release that ends is named on its last day.
     told = {turn.day for one in found.issuers for turn in one.turns if day_from(turn.day, -1) not in ends}
@@ -62,7 +63,8 @@ def render_forecast(found: FleetForecast) -> str:
         calendar.add_component(event)
     if not days:
         note = Journal()
-        _fill(note, found, found.first, f"Nothing moves until {found.until}", f"No deployment of {printable(found.where)} moves.")
+        summary = f"No support changes up to {day_in_words(found.until)}"
+        _fill(note, found, found.first, summary, f"No deployment in {printable(found.where)} changes its support level.")
         calendar.add_component(note)
     made: bytes = calendar.to_ical()
     return made.decode()
@@ -83,21 +85,20 @@ def _summary(turns: Sequence[tuple[str, Turn]]) -> str:
     issuer, worst = max(turns, key=lambda entry: entry[1].falling)
     if worst.falling:
         others = sum(turn.falling > 0 for _, turn in turns) - 1
-        rest = f", and others by {many(others, 'other issuer')}" if others else ""
-        return f"{many(worst.falling)} {kind_of('falls', worst.falling)} by {printable(issuer)}{rest}"
+        rest = f"; also drops for {many(others, 'other vendor')}" if others else ""
+        return f"{many(worst.falling)} {kind_of('falls', worst.falling)} ({printable(issuer_name(issuer))}){rest}"
     issuer, first = turns[0]
-    return f"{turn_words(first)} by {printable(issuer)}"
+    return f"{turn_words(first)} ({printable(issuer_name(issuer))})"
 
 
 def _description(turns: Sequence[tuple[str, Turn]], says: Mapping[str, str]) -> str:
     lines: list[str] = []
     for issuer, turn in turns:
-        lines.append(f"{printable(issuer_name(issuer))}, from {turn.day}: {turn_words(turn)}")
+        lines.append(f"{printable(issuer_name(issuer))}, from {day_in_words(turn.day)}: {turn_words(turn)}")
         for move in turn.moves:
-            kind = kind_of(move.kind, move.deployments)
-            lines.append(f"  {number(move.deployments)} {kind}: {move.before} -> {move.after}, such as {printable(move.key)}")
-        lines += _because("They fall because of", turn.falls_because, says)
-        lines += _because("The others move because of" if turn.falling else "They move because of", turn.others_because, says)
+            lines.append(f"  {number(move.deployments)} {change_in_words(move)}, for example {printable(move.key)}")
+        lines += _because("Reasons for the drop", turn.falls_because, says)
+        lines += _because("Reasons for the other changes" if turn.falling else "Reasons for the changes", turn.others_because, says)
     return "\n".join(lines)
 
 
@@ -106,6 +107,6 @@ def _because(title: str, reasons: Sequence[Reason], says: Mapping[str, str]) -> 
         yield f"  {title}"
     for one in reasons[:CLAUSES_SHOWN]:
         said = printable(one.finding).rstrip(".") if one.finding else clause_words(one.clause, says)
-        yield f"  {number(one.deployments)} {said}, such as {printable(one.key)}"
+        yield f"  {number(one.deployments)} {said}, for example {printable(one.key)}"
     if len(reasons) > CLAUSES_SHOWN:
-        yield f"  and {many(len(reasons) - CLAUSES_SHOWN, 'clause')} more"
+        yield f"  and {many(len(reasons) - CLAUSES_SHOWN, 'more rule')}"

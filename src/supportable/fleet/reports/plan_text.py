@@ -8,7 +8,7 @@ from supportable.fleet.plan_results import FleetPlanned
 from supportable.fleet.reports.headline import answers_in_words
 from supportable.fleet.reports.plan_words import ESTIMATES, beside, by_day, head, headline, lists, takes, which, why
 from supportable.fleet.reports.text import unread
-from supportable.pages.numbers import many, number
+from supportable.pages.numbers import number
 from supportable.pages.words import filled, printable
 
 SHOWN = 8
@@ -29,7 +29,7 @@ def render(planned: FleetPlanned, width: int = 80) -> str:
         lines += _more(len(jobs))
     for title, texts in lists(planned):
         lines += ["", title, *(line for text, count in texts[:SHOWN] for line in _counted(count, text, width)), *_more(len(texts))]
-    lines += ["", "Not read, or not understood", *unread(planned.report, width)]
+    lines += ["", "Inventory data quality", *unread(planned.report, width)]
     return "\n".join([*lines, "", *filled(ESTIMATES, width, 0, 2)]) + "\n"
 
 
@@ -39,4 +39,4 @@ def _counted(count: int, text: str, width: int) -> list[str]:
 
 def _more(count: int) -> Iterator[str]:
     if count > SHOWN:
-        yield f"{'':>{_COUNT}}  and {many(count - SHOWN, 'other')}: `--format json` has all"
+        yield f"{'':>{_COUNT}}  and {number(count - SHOWN)} more: `--format json` lists all of them"

@@ -26,17 +26,17 @@ from supportable.plan.words import done_words, inside, value_words
 from supportable.verdict.deciding import FactRef
 
 _OTHERS = {
-    "no way": "For {} something has to be settled that no plan can change.",
-    "not known": "For {} it depends on a question below.",
-    "not proven": "For {} a cheaper plan may exist.",
-    "not found": "For {} no plan was found in time; there may be one.",
-    "not searched": "For {} no plan was made, because too many differ: plan for a part of the inventory.",
+    "no way": "No plan can fix {}: see the blockers below.",
+    "not known": "For {}, the plan depends on a question below.",
+    "not proven": "For {}, a cheaper plan may exist.",
+    "not found": "For {}, no plan was found within the time limit, but one may exist.",
+    "not searched": "For {}, no plan was made because there are too many distinct configurations: plan for part of the inventory.",
 }
 """What is said beside the headline, by outcome."""
 
 ESTIMATES = (
-    "How long work takes is our estimate, not a vendor's. What the inventory does not say is assumed, as in `check`; "
-    "`-o plan.csv` writes the steps for each one."
+    "Effort figures are our estimates, not the vendor's. Facts missing from the inventory are assumed, as in `check`. "
+    "`-o plan.csv` writes the steps for each deployment."
 )
 _WHY_MAX = 3
 
@@ -48,7 +48,7 @@ def row_words(way: FleetWay, called: Mapping[str, Sequence[str]]) -> list[str]:
 
 def _row_change(change: Change, slots: Sequence[FactRef], way: FleetWay, called: Mapping[str, Sequence[str]]) -> str:
     if change.field in LISTINGS:
-        return f"look whether these are all {change.field}"
+        return f"check that the list of {change.field} is complete"
     items = [
         own_name(owner, called.get(FIELDS[change.field].listing or "", ()))
         for _, owner in slots
@@ -58,7 +58,7 @@ def _row_change(change: Change, slots: Sequence[FactRef], way: FleetWay, called:
     if change.kind == "change":
         return f"{change.field}={value_words(way.choice[slots[0]])}{of}"
     values = dict.fromkeys(value_words(way.choice[slot]) for slot in slots)
-    return f"look at {change.field}{of}: {' or '.join(values)}"
+    return f"check {change.field}{of}: {' or '.join(values)}"
 
 
 def own_name(owner: str, names: Sequence[str]) -> str:
@@ -71,9 +71,9 @@ def change_words(told: ChangeReport) -> str:
     """Return one change as something to do."""
     change = told.change
     if change.field in LISTINGS:
-        return f"look whether these are all {change.field}"
+        return f"check that the list of {change.field} is complete"
     if change.kind == "look":
-        return f"look at {change.field}"
+        return f"check {change.field}"
     assert change.value is not None
     return inside(done_words(told.does, change.field, change.value))
 
@@ -82,7 +82,7 @@ def head(planned: FleetPlanned) -> str:
     """Return what was planned, when, and until when it is to last."""
     whom = f" by {joined([issuer_name(one) for one in planned.named])}" if planned.named else ""
     aim = f"{planned.level} support{whom} until {day_in_words(planned.until)}"
-    return f"{printable(planned.where)}, {days_in_words(planned.as_of, planned.known)}. The aim is {aim}."
+    return f"{printable(planned.where)}, {days_in_words(planned.as_of, planned.known)}. Target: {aim}."
 
 
 def headline(planned: FleetPlanned) -> str:
@@ -94,12 +94,12 @@ def headline(planned: FleetPlanned) -> str:
     now += sum(count for _, count, _ in planned.waiting)
     if not planned.jobs and not now:
         if planned.deployments["no way"]:
-            return f"No change that can be planned helps {number(planned.deployments['no way'])} of {whole}."
+            return f"No available change can fix {number(planned.deployments['no way'])} of {whole}."
         if (unread := no_release(planned.report)) is not None:
             return printable(unread)
         if planned.planned or planned.lasting:
             return f"No change is known to be needed for {whole}."
-        return f"No document speaks of these {noun}s." if planned.report.deployments else "No cluster could be read."
+        return f"No policy covers these {noun}s." if planned.report.deployments else "No cluster could be read."
     needs = f"{number(now or later)} of {whole} need{'s' if (now or later) == 1 else ''} a change"
     if now:
         return f"{needs} now" + (f", {number(later)} more later." if later else ".")
@@ -109,11 +109,11 @@ def headline(planned: FleetPlanned) -> str:
 def beside(planned: FleetPlanned) -> Iterator[str]:
     """Yield how the other clusters stand, and which rows are lost."""
     if planned.lasting:
-        yield f"For {number(planned.lasting)} there is nothing to change."
+        yield f"No change is needed for {number(planned.lasting)}."
     yield from (words.format(number(planned.deployments[one])) for one, words in _OTHERS.items() if planned.deployments[one])
     silent = planned.report.deployments - planned.planned - planned.lasting
     if silent:
-        yield f"The documents that were asked say nothing of {number(silent)}."
+        yield f"The selected policies do not cover {number(silent)}."
     yield from without_release(planned.report)
     lost = lost_rows(planned.report)
     if lost is not None:
@@ -133,7 +133,7 @@ def why(job: Job) -> str:
 
 def takes(job: Job) -> str:
     """Return how long the work takes."""
-    return f"{sentence(how_long(job.hours))} of work{' in all' if job.deployments > 1 else ''}."
+    return f"{sentence(how_long(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
 
 
 def which(job: Job) -> str:
@@ -145,13 +145,13 @@ def which(job: Job) -> str:
 
 def lists(planned: FleetPlanned) -> list[tuple[str, Groups]]:
     """Return what is said below the work: titles, and texts with numbers of clusters."""
-    walls = tuple((f"{' '.join(one.walls)} Such as {printable(one.key)}.".strip(), one.deployments) for one in planned.blocked)
-    waiting = tuple((f"{text} Such as {printable(key)}.", count) for text, count, key in planned.waiting)
+    walls = tuple((f"{' '.join(one.walls)} For example: {printable(one.key)}.".strip(), one.deployments) for one in planned.blocked)
+    waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in planned.waiting)
     found = (
-        ("What needs a change now, but has no plan until more is known", waiting),
-        ("What no plan can change", walls),
-        ("What ends early all the same: the documents cover nothing that lasts longer", planned.short),
+        ("Change needed now, but more information is needed to plan it", waiting),
+        ("Blockers that no plan can fix", walls),
+        ("Support still ends early: the policies cover no longer-lasting option", planned.short),
         ("Extended support", planned.offers),
-        ("What to find out", planned.asks),
+        ("More information needed", planned.asks),
     )
     return [one for one in found if one[1]]

@@ -22,9 +22,9 @@ _REASONS_SHOWN = 2
 STANDINGS = {
     "not-supported": LABELS["not-supported"],
     "limited": LABELS["limited"],
-    ENDED: "Ended, unless an extension was bought",
-    "open": "More facts needed",
-    "not-covered": "No policy covers it",
+    ENDED: "Support ended, unless extended",
+    "open": "More information needed",
+    "not-covered": "Not covered by any policy",
     IN_SUPPORT: "In support (life cycle only)",
     CONDITIONAL: LABELS[CONDITIONAL],
     "supported": LABELS["supported"],
@@ -125,13 +125,13 @@ def left_out(actions: Actions, noun: str) -> Iterator[str]:
     shown, others = actions.ranked[:ACTIONS_SHOWN], actions.ranked[ACTIONS_SHOWN:]
     helped, later = (sum(one.deployments for one in some) for some in (shown, others))
     needs = f"{many(actions.needing, noun)} need{'s' if actions.needing == 1 else ''} work now or by {day_in_words(actions.until)}"
-    yield f"{needs}; the above helps {number(helped)}, each counted once." if shown else f"{needs}."
+    yield f"{needs}. The actions above cover {number(helped)}, each counted once." if shown else f"{needs}."
     if others:
-        yield f"{many(len(others), 'smaller action')} help{'s' if len(others) == 1 else ''} another {number(later)}."
+        yield f"{many(len(others), 'smaller action')} cover{'s' if len(others) == 1 else ''} another {number(later)}."
     if without := actions.needing - helped - later:
-        yield f"No action is named here for {number(without)}."
+        yield f"No action is suggested for {number(without)}."
     if actions.unplanned:
         which = "them" if actions.unplanned == actions.needing else f"{number(actions.unplanned)} with rare configurations"
-        yield f"To keep this report quick, no plan or estimate was made for {which}; `supportable fleet plan` makes those."
+        yield f"To save time, no plan or estimate was made for {which}; use `supportable fleet plan`."
     if any(one.hours for one in shown):
-        yield f"Working time is our estimate, not a vendor's, added up {noun} by {noun}."
+        yield f"Effort figures are our estimates, not the vendor's, summed over all {noun}s."

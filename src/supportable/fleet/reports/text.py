@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from supportable.answer.sentences import day_in_words, days_in_words
+from supportable.evidence.names import issuer_name
 from supportable.fleet.answered import ENDED, IN_SUPPORT, Groups, Loss
 from supportable.fleet.reports.headline import (
     beside_headline,
@@ -28,7 +29,7 @@ from supportable.pages.words import filled, printable
 
 SHOWN = 10
 GROUPS_SHOWN = 5
-MORE = "`--full` shows what each issuer's documents say, `--format html` makes a page."
+MORE = "Use `--full` for details by vendor, or `--format html` for a report page."
 
 
 def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
@@ -40,12 +41,12 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
         lines += filled(printable(said), width, 0, 2)
     lines += ["", *_answers(fleet, width)]
     if full or fleet.answers is None:
-        lines += ["", "By issuer, with nothing assumed"]
+        lines += ["", "By vendor, without assumptions"]
         for one in fleet.issuers:
             lines += ["", *_issuer(one, fleet.says, width)]
     if not fleet.issuers:
-        lines += ["", "No pack was asked."]
-    lines += ["", "Not read, or not understood", *unread(fleet.report, width)]
+        lines += ["", "No policy pack was selected."]
+    lines += ["", "Inventory data quality", *unread(fleet.report, width)]
     if fleet.answers is not None and not full:
         lines += ["", *filled(MORE, width, 0, 2)]
     return "\n".join(lines) + "\n"
@@ -54,10 +55,10 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
 STATUS_WORDS = {
     "not-supported": "not supported",
     "limited": "limited support",
-    "not-covered": "not covered by any document",
-    "open": "open: one answer is missing, or more",
-    ENDED: "past the end of support, unless an extension was bought",
-    IN_SUPPORT: "in support by life cycle; not known to be in a cluster",
+    "not-covered": "not covered by any policy",
+    "open": "more information needed",
+    ENDED: "past end of support, unless extended support was bought",
+    IN_SUPPORT: "within its life cycle; not known to be in a cluster",
     CONDITIONAL: "supported, with conditions",
     "supported": "supported, as far as is known",
 }
@@ -74,22 +75,22 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
                 yield f"  {number(count):>12}  {share(count, whole):>7}  {STATUS_WORDS[one]}"
     matters = fleet.ended if answers is None else answers.matters
     if matters:
-        yield "What is wrong"
+        yield "Problems"
         for matter in matters[:SHOWN]:
             yield from counted_line(matter.deployments, printable(f"{matter_words(matter)} {_whose(matter.groups, matter.keys)}"), width)
-        yield from _more(matters, "finding")
+        yield from _more(matters, "problem")
         if matters[0].fix:
-            yield "What to do first"
+            yield "First action"
             yield from counted_line(matters[0].deployments, printable(matters[0].fix), width)
     for title, points in open_points(answers) if answers is not None else ():
         yield title
         for text, count in points[:POINTS_SHOWN]:
             yield from counted_line(count, printable(text), width)
-        yield from _more(points, "point", POINTS_SHOWN)
+        yield from _more(points, "item", POINTS_SHOWN)
     if fleet.losses:
-        yield "What ends next"
+        yield "Upcoming end-of-support dates"
         yield from loss_lines(fleet.losses[:ENDINGS_SHOWN], width)
-        yield from _more(fleet.losses, "end", ENDINGS_SHOWN)
+        yield from _more(fleet.losses, "date", ENDINGS_SHOWN)
 
 
 def loss_lines(losses: Iterable[Loss], width: int) -> Iterator[str]:
@@ -100,7 +101,7 @@ def loss_lines(losses: Iterable[Loss], width: int) -> Iterator[str]:
 
 def _whose(groups: Groups, keys: Sequence[str]) -> str:
     """Return whose deployments they are, or some of them where nobody said so."""
-    return f"{groups_words(groups)}." if groups else f"Such as {', '.join(keys[:3])}."
+    return f"{groups_words(groups)}." if groups else f"For example: {', '.join(keys[:3])}."
 
 
 def counted_line(count: int, text: str, width: int) -> Iterator[str]:
@@ -118,7 +119,7 @@ def reason_lines(reasons: Sequence[Reason], says: Mapping[str, str], width: int)
     """Yield the clauses behind a change, each with a deployment."""
     for one in reasons[:SHOWN]:
         words = printable(one.finding) if one.finding else clause_words(one.clause, says)
-        yield from counted_line(one.deployments, f"{words.rstrip('.')}; such as `{printable(one.key)}`", width)
+        yield from counted_line(one.deployments, f"{words.rstrip('.')}; for example `{printable(one.key)}`", width)
     yield from _more(reasons)
 
 
@@ -131,31 +132,31 @@ def level_lines(levels: Iterable[tuple[str, int]], whole: int) -> Iterator[str]:
 
 def _issuer(one: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
     whole = sum(one.levels.values())
-    yield printable(one.issuer)
+    yield printable(issuer_name(one.issuer))
     if not whole:
-        yield "  no deployment was judged"
+        yield "  no deployment was checked"
     yield from level_lines(one.levels.items(), whole)
     if one.failed:
-        yield "Why not full"
+        yield "Failed requirements"
         for clause, count in one.failed[:SHOWN]:
             said = printable(says.get(clause, ""))
             yield from counted_line(count, f"{printable(clause)} not met{': ' if said else ''}{said}", width)
         yield from _more(one.failed)
     undecided = one.levels.get("undecided", 0)
     if undecided:
-        yield "Not known"
+        yield "Requirements that could not be checked"
         for clause, count in one.unknown[:SHOWN]:
             yield from counted_line(count, f"{printable(clause)} not checked", width)
         yield from _more(one.unknown)
     if undecided and one.searched:
-        yield "Fetch next"
+        yield "Facts to collect next"
         for field, count in one.deciding[:SHOWN]:
-            text = f"{printable(field)} alone settles {share(count, one.searched)} of the undecided"
+            text = f"{printable(field)} alone would decide {share(count, one.searched)} of the undecided results"
             yield from counted_line(count, text, width)
         if not one.deciding:
-            yield from filled("no single fact settles any of them; the table names what does, deployment by deployment", width, 2, 4)
+            yield from filled("no single fact decides any of them; `-o` lists the facts needed for each deployment", width, 2, 4)
         if one.searched < undecided:
-            text = f"worked out for {number(one.searched)} of {number(undecided)} undecided; the others differ too much to try each"
+            text = f"computed for {number(one.searched)} of {number(undecided)} undecided; the rest have too many distinct configurations"
             yield from filled(text, width, 2, 4)
     for name, groups in one.groups.items():
         yield from _groups(name, groups, width)
@@ -168,22 +169,22 @@ def _groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
     cut = largest(groups, GROUPS_SHOWN)
     yield from filled(f"By {printable(name)}", width, 0, 2)
     for group in cut.shown:
-        value = "not known" if group.value is None else printable(group.value)
+        value = "unknown" if group.value is None else printable(group.value)
         yield from counted_line(group.deployments, f"{value}: {levels_in_words(group.levels)}", width)
     if cut.others:
         text = f"in {many(cut.others, 'other group')}: {levels_in_words(cut.rest)}"
         yield from counted_line(cut.rest_deployments, text, width)
 
 
-def _more(ranked: Sequence[object], noun: str = "clause", shown: int = SHOWN) -> Iterator[str]:
+def _more(ranked: Sequence[object], noun: str = "rule", shown: int = SHOWN) -> Iterator[str]:
     if len(ranked) > shown:
-        yield f"  {'':>12}  and {many(len(ranked) - shown, noun)} more"
+        yield f"  {'':>12}  and {many(len(ranked) - shown, f'more {noun}')}"
 
 
 def unread(report: Any, width: int) -> Iterator[str]:
     """Yield what became of the rows of an inventory that were not taken, and the names that nobody knew."""
     yield from filled(
-        f"{many(report.rows, 'row')}: {number(report.rows - report.rows_set_aside)} read, {number(report.rows_set_aside)} set aside",
+        f"{many(report.rows, 'row')}: {number(report.rows - report.rows_set_aside)} read, {number(report.rows_set_aside)} skipped",
         width,
         2,
         4,
@@ -193,9 +194,9 @@ def unread(report: Any, width: int) -> Iterator[str]:
     for reason, count in report.reasons[:SHOWN]:
         yield from counted_line(count, printable(reason), width)
     for field, count in report.disagreements[:SHOWN]:
-        yield from counted_line(count, f"rows or columns disagree on `{printable(field)}`, which is unknown there", width)
+        yield from counted_line(count, f"rows or columns disagree on `{printable(field)}`, so it is treated as unknown", width)
     for name in report.unknown_names[:SHOWN]:
-        text = f"`{printable(name.text)}` in column `{printable(name.column)}` is not known: add it to the mapping"
+        text = f"`{printable(name.text)}` in column `{printable(name.column)}` was not recognised: add it to the mapping"
         yield from counted_line(name.rows, text, width)
     if len(report.unknown_names) > SHOWN:
-        yield f"  {'':>12}  and {number(len(report.unknown_names) - SHOWN)} more names"
+        yield f"  {'':>12}  and {many(len(report.unknown_names) - SHOWN, 'more value')}"

@@ -11,29 +11,35 @@ from fractions import Fraction
 
 from supportable.facts.fields import FIELDS, LISTINGS, collect_hint
 from supportable.fleet.results import IssuerForecast, Move, Shares, Shift, Turn
+from supportable.pages.levels import level_words
 from supportable.pages.numbers import number, tenths
 
-KINDS_OF_MANY = {
-    "falls": "fall",
-    "rises": "rise",
-    "becomes undecided": "become undecided",
-    "becomes decided": "become decided",
-    "moves within undecided": "move within undecided",
-    "becomes silent": "become silent",
-    "is spoken of": "are spoken of",
-    "is new": "are new",
-    "is gone": "are gone",
+_CHANGE_VERBS = {
+    "falls": ("drops to a lower level", "drop to a lower level"),
+    "rises": ("rises to a higher level", "rise to a higher level"),
+    "becomes undecided": ("becomes undecided", "become undecided"),
+    "becomes decided": ("becomes decided", "become decided"),
+    "moves within undecided": ("changes but stays undecided", "change but stay undecided"),
+    "becomes silent": ("is no longer covered", "are no longer covered"),
+    "is spoken of": ("is now covered", "are now covered"),
+    "is new": ("is new", "are new"),
+    "is gone": ("was removed", "were removed"),
 }
-"""A kind of move, said of more than one deployment."""
+"""Singular and plural wording for each kind of level change. The keys appear in JSON and must not change."""
 
 
 def kind_of(kind: str, count: int) -> str:
     """Return a kind of move as the verb of so many deployments.
 
     >>> kind_of("is gone", 1), kind_of("is gone", 2)
-    ('is gone', 'are gone')
+    ('was removed', 'were removed')
     """
-    return kind if count == 1 else KINDS_OF_MANY.get(kind, kind)
+    return _CHANGE_VERBS.get(kind, (kind, kind))[count != 1]
+
+
+def change_in_words(move: Move) -> str:
+    """Describe a level change, with the levels before and after."""
+    return f"{kind_of(move.kind, move.deployments)}: {level_words(move.before)} -> {level_words(move.after)}"
 
 
 def how_to_get(field: str) -> str:
@@ -66,7 +72,7 @@ def kinds_of(moves: Iterable[Move]) -> tuple[tuple[str, int], ...]:
 
 def turn_words(turn: Turn) -> str:
     """Return in one line what a day does: `12 fall, 1 rises`."""
-    return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in kinds_of(turn.moves)) or "nothing moves"
+    return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in kinds_of(turn.moves)) or "no changes"
 
 
 def next_drop(one: IssuerForecast) -> Turn | None:
