@@ -1,4 +1,4 @@
-"""`docs/fleets.md` cannot go stale: its mapping is read, and it names what the parser accepts."""
+"""The fleet documentation stays current: its example parses, and it covers everything that the parser accepts."""
 
 from __future__ import annotations
 
@@ -9,14 +9,15 @@ from supportable.fleet.inventory.inventories import SUFFIXES
 from supportable.fleet.inventory.mapping_files import load_names, read_mapping
 from supportable.fleet.inventory.parse_mapping import _COLUMN, _TOP, ENCODINGS, ROWS
 
-PAGE = (Path(__file__).parents[2] / "docs" / "fleets.md").read_text()
+DOCS = Path(__file__).parents[2] / "docs"
+PAGE = "".join((DOCS / name).read_text() for name in ("fleet-mappings.md", "fleet-inventories.md"))
 
 
 def test_the_mapping_of_the_page_is_read():
     """The example is a mapping without problems."""
     (text,) = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)
 
-    assert read_mapping(text, "docs/fleets.md").rows == "node"
+    assert read_mapping(text, "docs/fleet-mappings.md").rows == "node"
 
 
 def test_the_page_names_every_key_table_and_kind_of_file():
