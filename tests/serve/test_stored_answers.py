@@ -134,7 +134,7 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
         ("same", "worse", "day", "It is old.", True),
         ("breaks", "worse", "facts", "It is old.", True),
         ("doubt", "worse", "facts", "Headline", True),
-        ("fixed", "better", "facts", "No longer: It is old.", True),
+        ("fixed", "better", "facts", "Resolved: It is old.", True),
         ("comes", "new", "facts", "Headline", True),
         ("leaves", "gone", "facts", "Headline", False),
     ]

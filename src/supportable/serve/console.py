@@ -14,6 +14,7 @@ from supportable.policy.question import Question
 from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.kept.folder import Folder
+from supportable.serve.notify.notifier import Notifier
 from supportable.serve.policies import Policies, policies_of
 from supportable.serve.recent import Recent
 from supportable.serve.renewal import Renewal
@@ -38,7 +39,8 @@ class Console:
         self.advisor = Advisor(packs=question.packs)
         # Two lanes, so that no plan holds up an upload.
         self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
-        self.renewal = Renewal(folder, self.advisor, self.question)
+        self.renewal = Renewal(folder, self.advisor, self.question, notify=self.settings.notifications is not None)
+        self.notifier = Notifier(folder, self.settings)
         self.standings: Recent[Any] = Recent(STATUSES_CACHED)
         self.loaded_cases: Recent[Any] = Recent(8)
         self._reports: Recent[tuple[Future[Report], Progress]] = Recent(REPORTS_KEPT)
@@ -82,5 +84,6 @@ class Console:
     def stop(self) -> None:
         """End all work."""
         self.renewal.stop()
+        self.notifier.stop()
         self.readers.stop()
         self._reporters.stop()

@@ -10,25 +10,23 @@ import logging
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import Future
-from functools import cached_property, partial
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from threading import Condition, Thread
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
-from supportable.answer.endings import life_cycles_of
 from supportable.errors import Problem, SupportableError
 from supportable.files.cache import PACKAGE
 from supportable.policy.question import Question
-from supportable.serve import clock
-from supportable.serve.kept import sources
-from supportable.serve.kept.answers import Judged, store_answers
+from supportable.serve.deployment_answers import BATCH, DeploymentAnswers
+from supportable.serve.kept import due, sources
+from supportable.serve.kept.answers import Storing
 from supportable.serve.kept.database import Database, open_database
 from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.known import knowledge_from
 from supportable.serve.kept.sources import Basis, KeptFleet, Source
-from supportable.serve.kept.summaries import summary_of
+from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.refusals import refusal_of
 from supportable.serve.work.fleet_answers import renew_fleet
 from supportable.serve.work.workers import AT_ONCE, Limits, Progress, Workers
@@ -65,20 +63,18 @@ def policy_digest(packs: Iterable[Path | str]) -> str:
 class Renewal:
     """One for a server; any thread may use it."""
 
-    def __init__(self, folder: Folder, advisor: Advisor, question: Callable[[], Question]) -> None:
-        self._folder, self._advisor, self._question = folder, advisor, question
+    def __init__(self, folder: Folder, advisor: Advisor, question: Callable[[], Question], *, notify: bool = False) -> None:
+        self._folder, self._question, self._notify = folder, question, notify
+        self.policy = policy_digest(question().packs)
+        self._answers = DeploymentAnswers(advisor, self.policy, notify=notify)
         self._workers, self._thread = Workers(folder.scratch, JUDGING), Thread(target=self._run, daemon=True)
         self._changed = Condition()
         self._woken, self._looking, self._stopped, self._since = True, False, False, time.monotonic()
         self._day = ""
         self._jobs: dict[Source, _Job] = {}
         self._waiting: list[Source] = []
+        self._left: list[Source] = []
         self._failed: dict[Source, tuple[Problem, ...]] = {}
-
-    @cached_property
-    def policy(self) -> str:
-        """The digest of the policies, which are read at the start."""
-        return policy_digest(self._question().packs)
 
     def start(self) -> None:
         """Begin to renew what is not current."""
@@ -103,25 +99,20 @@ class Renewal:
                 self.wake()
             self._changed.wait_for(self._is_idle, max(0, self._since + wait_s - time.monotonic()))
             # Without this, an upload that was not looked at yet would seem to have no systems.
-            self._changed.wait_for(lambda: not (self._woken or self._looking) or bool(self._waiting), 1)
+            self._changed.wait_for(lambda: not (self._woken or self._looking) or bool(self._waiting or self._left), 1)
             jobs = {source: job for source, job in self._jobs.items() if not job.future.done()}
             waiting = [source for source in self._waiting if source.tenant == tenant]
-            left = sum(not source.fleet for source in waiting)
+            left = sum(source.tenant == tenant for source in self._left)
             return [
                 *(Pending(source.fleet, job.progress.text or "starting") for source, job in jobs.items() if source.tenant == tenant),
-                *(Pending(source.fleet, "waiting for other fleets") for source in waiting if source.fleet),
+                *(Pending(source.fleet, "waiting for other fleets") for source in waiting),
                 *([Pending("", f"{left} left")] if left else []),
                 *(Pending(source.fleet, "", problems) for source, problems in self._failed.items() if source.tenant == tenant),
             ]
 
     def store_deployment(self, database: Database, tenant: str, deployment: str, advice: Advice) -> None:
         """Store the answer for the last reading of a deployment, in the caller's transaction."""
-        kept, judgement = sources.deployment(database, tenant, deployment), advice.judgement
-        summary = summary_of(advice.answer, judgement.deployment, life_cycles_of(judgement).endings)
-        basis = Basis(facts=kept.digest, mapping="", day=judgement.as_of, policy=self.policy)
-        store_answers(
-            database, Source(tenant, deployment=deployment), basis, [summary], [Judged("", kept.name, kept.owner, 0)], sources.Notes()
-        )
+        self._answers.store(database, Source(tenant, deployment=deployment), self._answers.result_of(advice))
 
     def _is_idle(self) -> bool:
         return not (self._woken or self._looking or self._waiting) and all(job.future.done() for job in self._jobs.values())
@@ -140,24 +131,27 @@ class Renewal:
                 if not self._stopped:
                     _log.exception("answers could not be renewed")
             with self._changed:
-                self._looking, self._waiting = False, [source for source in self._waiting if source.fleet]
+                self._looking, self._left = False, []
                 self._changed.notify_all()
 
     def _look(self, database: Database) -> None:
         question, done = self._question(), {source for source, job in self._jobs.items() if job.future.done()}
         database.begin()
-        fleets = {one: one.basis(question.as_of, self.policy) for one in sources.fleets(database, self._folder.database)}
-        stale = {one: basis for one, basis in fleets.items() if sources.basis_of(database, one.source) != basis}
-        deployments = sources.stale_deployments(database, question.as_of, self.policy)
-        database.roll_back()
+        due.move_on(database, question.as_of, self.policy)
+        fleets = {fleet: fleet.basis(question.as_of, self.policy) for fleet in sources.fleets(database, self._folder.database)}
+        stale = {fleet: basis for fleet, basis in fleets.items() if sources.basis_of(database, fleet.source) != basis}
+        deployments = due.deployments_due(database, question.as_of, self.policy)
+        database.commit()
         with self._changed:
-            self._waiting = [*self._start_fleets(stale, question, done), *reversed(deployments)]
-        for source in deployments:
+            self._waiting, self._left = self._start_fleets(stale, question, done), deployments
+        for failures in self._answers.renew(database, deployments, question.as_of):
             if self._stopped:
                 return
-            self._renew_deployment(database, source, question.as_of)
             with self._changed:
-                self._waiting.pop()
+                self._failed |= {source: (problem,) for source, problem in failures.items()}
+                self._left = self._left[BATCH:]
+        if self._notify and all(fleet.source in self._failed for fleet in stale):
+            finish_pass(database, question.as_of)
 
     def _start_fleets(self, stale: dict[KeptFleet, Basis], question: Question, done: set[Source]) -> list[Source]:
         """End work that is out of date, start what there is room for, and return the fleets that have to wait."""
@@ -177,8 +171,8 @@ class Renewal:
         new = [one for one in stale if one.source not in self._jobs]
         room = max(0, AT_ONCE - sum(not job.future.done() for job in self._jobs.values()))
         for one in new[:room]:
-            progress = Progress()
-            future = self._workers.start(partial(renew_fleet, one, question, self.policy), progress)
+            progress, how = Progress(), Storing(self._answers.due_dates.for_anything(question.as_of), self._notify)
+            future = self._workers.start(partial(renew_fleet, one, question, self.policy, how), progress)
             self._jobs[one.source] = _Job(stale[one], progress, future, time.monotonic())
             future.add_done_callback(lambda _: self._finished())
         return [one.source for one in new[room:]]
@@ -187,21 +181,3 @@ class Renewal:
         with self._changed:
             self._woken = True
             self._changed.notify_all()
-
-    def _renew_deployment(self, database: Database, source: Source, day: str) -> None:
-        try:
-            kept = sources.deployment(database, source.tenant, source.deployment)
-            known = knowledge_from(kept.known)
-            # Today is not named, so that a waiver ends at its own moment, as on the deployment's page.
-            as_of = None if day == clock.today() else day
-            advice = self._advisor.check(known.reading, answers=dict.fromkeys(known.nobody_knows), as_of=as_of)
-            database.begin()
-            # A reading that came meanwhile has brought its own answer.
-            if sources.deployment(database, source.tenant, source.deployment).digest == kept.digest:
-                self.store_deployment(database, source.tenant, source.deployment, advice)
-            database.commit()
-        except SupportableError as error:
-            database.roll_back()
-            if refusal_of(error).status != 404:
-                with self._changed:
-                    self._failed[source] = (Problem(f"`{source.deployment}`: {error.message}", None, error.hint),)

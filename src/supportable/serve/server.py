@@ -40,6 +40,7 @@ def run_server(folder: Folder, question: Question, *, host: str, port: int, say:
             # uvicorn raises the signal again once it has stopped; to be stopped is no failure.
             signal.signal(number, server.handle_exit)
         console.renewal.start()
+        console.notifier.start()
         ready()
         try:
             server.run([listener])

@@ -13,19 +13,23 @@ import json
 import re
 import time
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import timedelta
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from hashlib import sha256
+from operator import itemgetter
 from typing import NamedTuple
 
 from supportable.fleet.answers_compared import KINDS
 from supportable.serve import clock
 from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
 from supportable.serve.kept.sources import Basis, Notes, Source, basis_of
 from supportable.serve.kept.summaries import STATUSES, Summary, change_of, summary_from, summary_text, term
+from supportable.serve.notify import events
+from supportable.serve.notify.answer_changes import change_event
+from supportable.serve.notify.events import Event
+from supportable.serve.notify.reminders import record_reminders
 
-CHANGES_KEPT = timedelta(days=400)
 FOLDED_MAX = 150
 """Systems are searched and sorted by this many characters of their name: PostgreSQL limits an index entry to 2,704 bytes."""
 NO_OWNER = "(none)"
@@ -42,11 +46,31 @@ class Judged(NamedTuple):
     facts: str = ""
 
 
+class Storing(NamedTuple):
+    """`due` is the first date on which the answers can change. `notify` records events. Sources judged in one pass share a `run`."""
+
+    due: str = ""
+    notify: bool = False
+    run: str = ""
+
+
 class _Row(NamedTuple):
     answer: str
     name: str
     owner: str
     facts: str
+
+
+_Rows = Mapping[str, _Row]
+_PLAIN = Storing()
+_CHANGE_COLUMNS = itemgetter(
+    "tenant", "id", "run", "at", "source", "fleet", "system", "name", "owner", "kind", "cause", "why", "old_status", "new_status"
+)
+
+
+def new_run() -> str:
+    """Return the id of a run. Ids count down, so that the newest run sorts first."""
+    return f"{10**19 - time.time_ns():019}"
 
 
 def system_id(source: Source, key: str) -> str:
@@ -62,7 +86,13 @@ def _answer_id(source: Source, summary: Summary) -> str:
 
 
 def store_answers(
-    database: Database, source: Source, basis: Basis, summaries: Sequence[Summary], systems: Iterable[Judged], notes: Notes
+    database: Database,
+    source: Source,
+    basis: Basis,
+    summaries: Sequence[Summary],
+    systems: Iterable[Judged],
+    notes: Notes,
+    how: Storing = _PLAIN,
 ) -> None:
     """Make these the systems of a source, in the caller's transaction. Only rows that differ are written."""
     tenant, ids = source.tenant, [_answer_id(source, one) for one in summaries]
@@ -72,9 +102,9 @@ def store_answers(
     database.begin()
     before = basis_of(database, source)
     database.write(
-        """INSERT INTO sources VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET
+        """INSERT INTO sources VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET due = excluded.due,
         facts = excluded.facts, mapping = excluded.mapping, day = excluded.day, policy = excluded.policy, notes = excluded.notes""",
-        *(tenant, source.id, source.fleet or None, source.deployment or None, *basis, json.dumps(notes)),
+        *(tenant, source.id, source.fleet or None, source.deployment or None, *basis, json.dumps(notes), how.due),
     )
     rows = database.rows("SELECT id, summary FROM answers WHERE tenant = ? AND source = ?", tenant, source.id)
     earlier = {name: summary_from(text) for name, text in rows}
@@ -82,6 +112,8 @@ def store_answers(
         SELECT s.id, s.answer, s.name, s.owner, s.facts FROM answers a CROSS JOIN systems s
         WHERE a.tenant = ? AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id"""
     old = {row[0]: _Row(*row[1:]) for row in database.each(query, tenant, source.id)}
+    if old == new:
+        return
     _add_answers(database, source, {name: one for name, one in answers.items() if name not in earlier})
     database.write_each(
         """INSERT INTO systems VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET
@@ -97,8 +129,12 @@ def store_answers(
     database.write_each("DELETE FROM answers WHERE tenant = ? AND id = ?", ((tenant, name) for name in earlier if name not in answers))
     if source.fleet:
         count_kept(database, tenant)
-    if before is not None:
-        _record_changes(database, source, _cause(before, basis), old=old, new=new, summaries=earlier | answers)
+    cause, every = "facts" if before is None else _cause(before, basis), earlier | answers
+    changes = _record_changes(database, source, cause, how.run or new_run(), old=old, new=new, summaries=every) if before else []
+    if how.notify and tenant == LOCAL:
+        stage = events.HELD if how.run or cause in ("policy", "day") else events.READY
+        events.record(database, _change_events(database, source, changes, old=old, new=new, summaries=every), stage)
+        record_reminders(database, basis.day, stage, source.id)
 
 
 def count_kept(database: Database, tenant: str) -> None:
@@ -148,23 +184,35 @@ def _cause(before: Basis, after: Basis) -> str:
 
 
 def _record_changes(
-    database: Database, source: Source, cause: str, *, old: Mapping[str, _Row], new: Mapping[str, _Row], summaries: Mapping[str, Summary]
-) -> None:
-    """Record every answer that changed. This is the only place that does, and it runs in the transaction that changes them."""
-    # Counted down, so that ids sort with the newest run first.
-    run, at = f"{10**19 - time.time_ns():019}", clock.now()
+    database: Database, source: Source, cause: str, run: str, *, old: _Rows, new: _Rows, summaries: Mapping[str, Summary]
+) -> list[dict[str, str]]:
+    """Record every answer that changed, and return the rows. Nothing else writes them, and this runs in the transaction of the change."""
+    common = {"tenant": source.tenant, "run": run, "at": clock.now(), "source": source.id, "fleet": source.fleet, "cause": cause}
 
     @cache
-    def changed(before: str, after: str) -> tuple[str, str, str, str] | None:
+    def change_between(before: str, after: str) -> dict[str, str] | None:
         was, now = summaries.get(before), summaries.get(after)
-        found = change_of(was, now) if before != after else None
-        return found and (*found, was.status if was else "", now.status if now else "")
+        if before == after or (found := change_of(was, now)) is None:
+            return None
+        return {"kind": found[0], "why": found[1], "old_status": was.status if was else "", "new_status": now.status if now else ""}
 
-    rows = []
-    for name, one in {**old, **new}.items():
-        if found := changed(old[name].answer if name in old else "", new[name].answer if name in new else ""):
-            kind, *told = found
-            place = f"{run}{KINDS.index(kind)}{one.name.casefold()[:40]} {name}"
-            rows.append((source.tenant, place, run, at, source.id, source.fleet, name, one.name, one.owner, kind, cause, *told))
-    database.write_each("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", rows)
-    database.write("DELETE FROM changes WHERE tenant = ? AND source = ? AND at < ?", source.tenant, source.id, clock.now(-CHANGES_KEPT))
+    changes = []
+    for system, row in {**old, **new}.items():
+        if change := change_between(old[system].answer if system in old else "", new[system].answer if system in new else ""):
+            change_id = f"{run}{KINDS.index(change['kind'])}{row.name.casefold()[:40]} {system}"
+            changes.append({**common, **change, "id": change_id, "system": system, "name": row.name, "owner": row.owner})
+    if changes:
+        database.write_each("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", map(_CHANGE_COLUMNS, changes))
+    return changes
+
+
+def _change_events(
+    database: Database, source: Source, changes: Sequence[dict[str, str]], *, old: _Rows, new: _Rows, summaries: Mapping[str, Summary]
+) -> Iterator[Event]:
+    """Yield the events for changes. Systems that arrive or leave have none, nor has a row that a deployment stands for."""
+    query = "SELECT origin FROM deployments WHERE tenant = ? AND origin != ''"
+    replaced = {row[0] for row in database.rows(query, source.tenant)} if changes and source.fleet else set()
+    for change in changes:
+        was, now = old.get(change["system"]), new.get(change["system"])
+        if was and now and change["system"] not in replaced:
+            yield change_event(source, change, summaries[was.answer] if was.owner == now.owner else None, summaries[now.answer])

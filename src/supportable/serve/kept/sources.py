@@ -94,14 +94,6 @@ def pass_origin(database: Database, tenant: str, *, of: str, to: str) -> None:
     database.write(f"UPDATE deployments SET origin = ({origin}) WHERE tenant = ? AND id = ? AND origin = ''", tenant, of, tenant, to)  # noqa: S608
 
 
-def stale_deployments(database: Database, day: str, policy: str) -> list[Source]:
-    """Return the deployments of all tenants that have no answer for this day and these policies. New facts bring their own answer."""
-    query = """
-        SELECT d.tenant, d.id FROM deployments d LEFT JOIN sources s ON s.tenant = d.tenant AND s.deployment = d.id
-        WHERE s.id IS NULL OR s.day != ? OR s.policy != ? ORDER BY d.tenant, d.id"""
-    return [Source(tenant, deployment=name) for tenant, name in database.rows(query, day, policy)]
-
-
 def fleets(database: Database, address: Path | str) -> list[KeptFleet]:
     """Return the fleets of all tenants; `address` is that of the database."""
     query = """

@@ -1,19 +1,189 @@
-"""The section `notifications` of the configuration file."""
+"""The section `notifications` of the configuration file: the only source of the addresses that the server connects to."""
 
 from __future__ import annotations
 
-from typing import NamedTuple
+import re
+import ssl
+from base64 import b64decode
+from dataclasses import dataclass, field
+from hashlib import sha256
+from pathlib import Path
 
-from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Node
+from supportable.files.addresses import origin_of
+from supportable.files.yaml_checks import Problems, one_of, place_of
+from supportable.files.yaml_nodes import Node, Table
 from supportable.serve import config_values as values
+from supportable.serve.notify.events import KINDS
+
+MAIL, WEBHOOK = "mail", "webhook"
+PORTS = {"starttls": 587, "tls": 465, "none": 25}
+WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
+SILENT_AFTER_HOURS = 72
+_KEY_BYTES = range(24, 65)
+"""Standard Webhooks 1.0.0, "Signature scheme"."""
+_DOMAIN = r"[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*"
+_ADDRESS = re.compile(rf"[\w#$&'*+/^`{{}}~-]+(?:\.[\w#$&'*+/^`{{}}~-]+)*@{_DOMAIN}", re.ASCII)
+"""Without quotes, `%` and `!`, by which a mail server could pass a message on to another domain."""
 
 
-class Notifications(NamedTuple):
-    """Where messages may go."""
+@dataclass(frozen=True)
+class MailServer:
+    """An SMTP server. `security` is a key of `PORTS`."""
+
+    host: str
+    port: int
+    security: str
+    sender: str
+    user: str = ""
+    password: str = field(default="", repr=False)
+
+
+@dataclass(frozen=True)
+class Recipient:
+    """A mail address or a webhook. `owners` is `None` for all. `target` names it in the outbox, without the path of a URL."""
+
+    channel: str
+    target: str
+    owners: tuple[str, ...] | None = None
+    kinds: tuple[str, ...] = KINDS
+    weekly: bool = False
+    url: str = field(default="", repr=False)
+    key: bytes = field(default=b"", repr=False)
+
+    def covers(self, owner: str) -> bool:
+        """Whether the recipient may hear about the systems of an owner."""
+        return self.owners is None or owner in self.owners
+
+
+@dataclass(frozen=True)
+class Notifications:
+    """Where messages may go. `digest_day` counts from Monday, which is 0."""
+
+    recipients: tuple[Recipient, ...] = ()
+    mail: MailServer | None = None
+    personal_domains: tuple[str, ...] = ()
+    digest_day: int = 0
+    silent_after_hours: int = SILENT_AFTER_HOURS
+    ca_file: str | None = None
+
+    def allows_personal(self, address: str) -> bool:
+        """Whether an address that came from a sign-in may get mail."""
+        return is_address(address) and address.rpartition("@")[2].lower() in self.personal_domains
+
+    def tls_context(self) -> ssl.SSLContext:
+        """Return a context that verifies certificates and host names, with the system's authorities and those of `ca_file`."""
+        context = ssl.create_default_context()
+        if self.ca_file:
+            context.load_verify_locations(self.ca_file)
+        return context
+
+
+def is_address(text: str) -> bool:
+    """Whether a text is one plain mail address.
+
+    >>> [is_address(text) for text in ("a.b+c@example.com", "A <a@example.com>", "a%b.org@example.com", "a@example.com\\n")]
+    [True, False, False, False]
+    """
+    return len(text) <= 254 and _ADDRESS.fullmatch(text) is not None
 
 
 def read_notifications(node: Node, problems: Problems) -> Notifications:
     """Return the settings of the section."""
-    values.table(node, (), problems)
-    return Notifications()
+    section = values.table(node, ("mail", "recipients", "personal_domains", "digest_day", "silent_after_hours", "ca_file"), problems)
+    recipients = tuple(_recipient(entry, problems) for entry in values.items(section.get("recipients")))
+    mail, domains = section.get("mail"), tuple(domain.lower() for domain in values.texts(section, "personal_domains", problems) or ())
+    if not recipients and not domains:
+        problems.say("`notifications` has no recipients", section.place, "add `recipients: [{mail: ADDRESS}]`, or remove the section")
+    if mail is None and (domains or any(recipient.channel == MAIL for recipient in recipients)):
+        problems.say("mail cannot be sent without a mail server", section.place, "add `mail: {host: NAME, from: ADDRESS}`")
+    if not all(re.fullmatch(_DOMAIN, domain) for domain in domains):
+        problems.say("`personal_domains` has an item that is not a domain", place_of(section, "personal_domains"), "write `[example.com]`")
+    day = _choice(section, "digest_day", WEEKDAYS, problems)
+    return Notifications(
+        recipients=recipients,
+        mail=None if mail is None else _mail_server(mail, problems),
+        personal_domains=domains,
+        digest_day=WEEKDAYS.index(day),
+        silent_after_hours=_number(section, "silent_after_hours", problems, default=SILENT_AFTER_HOURS, most=366 * 24),
+        ca_file=_ca_file(section, problems),
+    )
+
+
+def _choice(parent: Table, key: str, choices: tuple[str, ...], problems: Problems) -> str:
+    """Return one of the choices; the first is the default."""
+    return one_of(values.text(parent, key, problems, choices[0]), choices, parent, key, problems) or choices[0]
+
+
+def _number(parent: Table, key: str, problems: Problems, *, default: int, most: int) -> int:
+    text = values.text(parent, key, problems, str(default))
+    if re.fullmatch(r"[0-9]{1,9}", text) and 1 <= int(text) <= most:
+        return int(text)
+    if text:
+        problems.say(f"`{key}` must be a whole number from 1 to {most}", place_of(parent, key), f"the default is {default}")
+    return default
+
+
+def _address(parent: Table, key: str, problems: Problems) -> str:
+    address = values.text(parent, key, problems)
+    if address and not is_address(address):
+        problems.say(f"`{key}` is not a mail address", place_of(parent, key), "write one address without a name: team@example.com")
+    return address
+
+
+def _ca_file(section: Table, problems: Problems) -> str | None:
+    if not (name := values.text(section, "ca_file", problems, "")):
+        return None
+    place = place_of(section, "ca_file")
+    try:
+        path = str((Path(place.file).parent / name).absolute())
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(path)
+    except (OSError, ValueError):
+        problems.say("the file of `ca_file` cannot be read, or holds no certificate", place, "give the path of a PEM file")
+        return None
+    return path
+
+
+def _mail_server(node: Node, problems: Problems) -> MailServer:
+    section = values.table(node, ("host", "port", "security", "from", "user", "password_file"), problems)
+    host, security = values.text(section, "host", problems), _choice(section, "security", tuple(PORTS), problems)
+    if host and not re.fullmatch(rf"{_DOMAIN}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]+", host):
+        problems.say("`host` is not a host name", place_of(section, "host"), "write only the name; the port goes into `port`")
+    user = password = ""
+    if section.get("user") or section.get("password_file"):
+        user, password = values.text(section, "user", problems), values.secret(section, "password_file", problems)
+        if security == "none":
+            problems.say("a password is not sent without encryption", place_of(section, "security"), "use `starttls` or `tls`")
+        if not (user + password).isascii():
+            problems.say("the user name and the password of the mail server must be ASCII", place_of(section, "user"))
+    port = _number(section, "port", problems, default=PORTS[security], most=65535)
+    return MailServer(host, port, security, _address(section, "from", problems), user, password)
+
+
+def _recipient(node: Node, problems: Problems) -> Recipient:
+    entry = values.table(node, (MAIL, WEBHOOK, "secret_file", "owners", "events", "schedule"), problems)
+    kinds = tuple(one_of(kind, KINDS, entry, "events", problems) for kind in values.texts(entry, "events", problems) or KINDS)
+    owners, weekly = values.texts(entry, "owners", problems), _choice(entry, "schedule", ("immediate", "weekly"), problems) == "weekly"
+    if (entry.get(MAIL) is None) == (entry.get(WEBHOOK) is None):
+        problems.say("a recipient needs exactly one of `mail` and `webhook`", entry.place)
+        return Recipient(WEBHOOK, "")
+    if entry.get(MAIL) is not None:
+        if entry.get("secret_file") is not None:
+            problems.say("`secret_file` is only for a webhook", place_of(entry, "secret_file"), "remove it")
+        return Recipient(MAIL, _address(entry, MAIL, problems), owners, kinds, weekly)
+    before = len(problems)
+    url = values.url(entry, WEBHOOK, problems)
+    # The path of a webhook is often a secret, so a digest stands for it.
+    target = f"{origin_of(url)} ({sha256(url.encode()).hexdigest()[:8]})" if len(problems) == before else ""
+    return Recipient(WEBHOOK, target, owners, kinds, weekly, url, _signing_key(entry, problems))
+
+
+def _signing_key(entry: Table, problems: Problems) -> bytes:
+    secret = values.secret(entry, "secret_file", problems)
+    try:
+        key = b64decode(secret.removeprefix("whsec_"), validate=True)
+    except ValueError:
+        key = b""
+    if secret and len(key) not in _KEY_BYTES:
+        hint = 'make one with: echo "whsec_$(openssl rand -base64 32)" > FILE'
+        problems.say("the secret of a webhook must be `whsec_` and 24 to 64 bytes in Base64", place_of(entry, "secret_file"), hint)
+    return key

@@ -17,7 +17,7 @@ from supportable.pages.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
 from supportable.serve.kept import sources
-from supportable.serve.kept.answers import Judged, store_answers
+from supportable.serve.kept.answers import Judged, Storing, store_answers
 from supportable.serve.kept.database import open_database
 from supportable.serve.kept.summaries import summary_of
 from supportable.serve.work.fleet_tasks import laid_out, say_progress
@@ -25,7 +25,7 @@ from supportable.serve.work.fleet_tasks import laid_out, say_progress
 _ROWS_AT_ONCE = 1_000
 
 
-def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str) -> None:
+def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: Storing) -> None:
     """Judge a fleet as `fleet check` does; store nothing where it was changed or deleted meanwhile."""
     from supportable.fleet.engines.derived import with_derived
 
@@ -54,7 +54,7 @@ def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str) -> No
         database.spare_readers()
         database.begin()
         if fleet in sources.fleets(database, fleet.database):
-            store_answers(database, fleet.source, fleet.basis(question.as_of, policy), summaries, systems, notes)
+            store_answers(database, fleet.source, fleet.basis(question.as_of, policy), summaries, systems, notes, how)
             database.commit()
 
 

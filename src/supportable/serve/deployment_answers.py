@@ -1,0 +1,116 @@
+"""Judges stored deployments and stores their answers: one for a request, or many in a pass."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Hashable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from supportable.advisor import Advice, Advisor
+from supportable.answer.endings import life_cycles_of
+from supportable.errors import Problem, SupportableError
+from supportable.evidence.read import Reading
+from supportable.policy.clauses import Pack
+from supportable.policy.load import whole_packs
+from supportable.serve import clock
+from supportable.serve.due_dates import DueDates
+from supportable.serve.equal_facts import EqualFacts, names_a_node
+from supportable.serve.kept import sources
+from supportable.serve.kept.answers import Judged, Storing, new_run, store_answers
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.known import knowledge_from
+from supportable.serve.kept.sources import Basis, Source
+from supportable.serve.kept.summaries import Summary, summary_of
+from supportable.serve.refusals import Refusal
+
+BATCH = 100
+"""Answers per commit. Requests that write wait for one batch at most."""
+SHARE_FROM = 50
+"""For fewer deployments, preparing to find equal facts costs more than it saves."""
+SHARED_MAX = 5_000
+_log = logging.getLogger("supportable.serve")
+
+
+class Result(NamedTuple):
+    """An answer for a `day`, and the first date on which it can change."""
+
+    summary: Summary
+    day: str
+    due: str
+
+
+class DeploymentAnswers:
+    """Judges by the packs of an advisor, whose digest is `policy`."""
+
+    def __init__(self, advisor: Advisor, policy: str, *, notify: bool) -> None:
+        self._advisor, self._policy, self._notify = advisor, policy, notify
+        self._logged: set[Source] = set()
+        self.due_dates = DueDates(self._packs())
+
+    def _packs(self) -> Sequence[Pack]:
+        question = self._advisor.question()
+        return whole_packs(question.packs, (), question.cache)
+
+    @cached_property
+    def _equal_facts(self) -> EqualFacts:
+        return EqualFacts(self._packs())
+
+    def result_of(self, advice: Advice) -> Result:
+        """Return what is stored of an answer."""
+        judgement = advice.judgement
+        reading = Reading(judgement.deployment, (), (), tuple(status.waiver for status in judgement.waivers))
+        summary = summary_of(advice.answer, judgement.deployment, life_cycles_of(judgement).endings)
+        return Result(summary, judgement.as_of, self.due_dates.for_reading(reading, judgement.as_of))
+
+    def store(self, database: Database, source: Source, result: Result, *, digest: str = "", run: str = "") -> None:
+        """Store an answer in the caller's transaction; with a `digest`, only if the last reading still has it."""
+        stored = sources.deployment(database, source.tenant, source.deployment)
+        if digest in ("", stored.digest):
+            basis, system = Basis(stored.digest, "", result.day, self._policy), Judged("", stored.name, stored.owner, 0)
+            store_answers(database, source, basis, [result.summary], [system], sources.Notes(), Storing(result.due, self._notify, run))
+
+    def renew(self, database: Database, due: Sequence[Source], day: str) -> Iterator[dict[Source, Problem]]:
+        """Judge deployments for a date, `BATCH` of them per step and commit; yield why any of a batch could not be judged."""
+        shared: dict[Hashable, Result] | None = {} if len(due) >= SHARE_FROM else None
+        run = new_run()
+        for start in range(0, len(due), BATCH):
+            results, failures = {}, {}
+            for source in due[start : start + BATCH]:
+                try:
+                    stored = sources.deployment(database, source.tenant, source.deployment)
+                except Refusal:
+                    continue  # deleted meanwhile
+                try:
+                    results[source] = (stored.digest, self._judge(stored.known, day, shared))
+                except Exception as error:
+                    failures[source] = self._problem(source, error)
+            if results:
+                database.begin()
+            for source, (digest, result) in results.items():
+                try:
+                    self.store(database, source, result, digest=digest, run=run)
+                except Refusal:
+                    continue
+            database.commit()
+            yield failures
+
+    def _judge(self, text: str, day: str, shared: dict[Hashable, Result] | None) -> Result:
+        known = knowledge_from(text)
+        key = None if shared is None else self._equal_facts.key(known)
+        if shared is not None and (found := shared.get(key)):
+            return found
+        # Today is not passed by name, so that a waiver ends at its exact moment, as on the deployment's page.
+        as_of = None if day == clock.today() else day
+        result = self.result_of(self._advisor.check(known.reading, answers=dict.fromkeys(known.nobody_knows), as_of=as_of))
+        if shared is not None and len(shared) < SHARED_MAX and not names_a_node(result.summary, known.reading.deployment):
+            shared[key] = result
+        return result
+
+    def _problem(self, source: Source, error: Exception) -> Problem:
+        if isinstance(error, SupportableError):
+            return Problem(f"`{source.deployment}`: {error.message}", None, error.hint)
+        if source not in self._logged:
+            self._logged.add(source)
+            _log.error("the deployment %r could not be checked", source.deployment, exc_info=error)
+        return Problem(f"`{source.deployment}`: internal error", None, "the console's log has the cause; please report it")

@@ -1,0 +1,137 @@
+"""The content of messages: the payload that a webhook gets, and the same payload as the text of a mail.
+
+Names and other users' text are cut to a length, and control characters are escaped, so each stays on one line.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+from urllib.parse import urlencode
+
+from supportable.answer.sentences import day_in_words
+from supportable.pages.words import printable
+from supportable.serve import clock
+from supportable.serve.notify import events
+from supportable.serve.notify.events import StoredEvent
+from supportable.serve.notify.reminders import REMINDER_DAYS
+
+DIGEST, TEST = "digest.weekly", "test"
+ITEMS_MAX = 10
+NAME_MAX, LINE_MAX = 120, 400
+Payload = dict[str, Any]
+
+_TITLES = {
+    events.ANSWER_CHANGED: ("1 answer changed", "{} answers changed"),
+    events.SUPPORT_ENDING: ("1 end of support is approaching", "{} ends of support are approaching"),
+    events.NODE_SILENT: ("1 node stopped reporting", "{} nodes stopped reporting"),
+    events.CASE_ASSIGNED: ("1 case was handed over", "{} cases were handed over"),
+    events.CASE_LATE: ("1 case is late", "{} cases are late"),
+    events.TOKEN_EXPIRING: ("1 token for sending evidence expires soon", "{} tokens for sending evidence expire soon"),
+}
+_LISTS = {events.NODE_SILENT: "/deployments", events.TOKEN_EXPIRING: "/access"}
+
+
+def one_line(text: str, most: int = LINE_MAX) -> str:
+    """Return text as one line of limited length.
+
+    >>> print(one_line("a\\r\\nBcc: b", 8))
+    a\\r\\nBc…
+    """
+    line = printable(text[: most + 1])
+    return line if len(line) <= most else f"{line[: most - 1]}…"
+
+
+def _item(stored: StoredEvent, origin: str) -> dict[str, Any]:
+    event = stored.event
+    return {
+        "name": one_line(event.name, NAME_MAX),
+        "owner": one_line(event.owner, NAME_MAX),
+        "at": stored.at,
+        "summary": one_line(event.summary),
+        "explanation": [one_line(line) for line in event.lines],
+        "url": origin + event.path,
+        **{key: one_line(value) if isinstance(value, str) else value for key, value in event.details.items()},
+    }
+
+
+def _list_path(kind: str, found: Sequence[StoredEvent]) -> str:
+    """Return the narrowest list that has all these events."""
+
+    def shared(values: set[Any]) -> str:
+        return str(values.pop()) if len(values) == 1 else ""
+
+    owner = shared({stored.event.owner for stored in found})
+    if kind == events.ANSWER_CHANGED:
+        path, query = "/changes", {"run": shared({stored.event.details["run"] for stored in found}), "owner": owner}
+    elif kind == events.SUPPORT_ENDING:
+        day = shared({stored.event.details["date"] for stored in found})
+        path, query = "/systems", {"ends": day or f"{max(REMINDER_DAYS)}d", "owner": owner}
+    else:
+        return _LISTS.get(kind, "/cases")
+    return f"{path}?{urlencode({key: value for key, value in query.items() if value})}".rstrip("?")
+
+
+def _section(kind: str, found: Sequence[StoredEvent], origin: str) -> dict[str, Any]:
+    """Return the count and the first events: the most urgent system first, and the events of one system in the order of time."""
+    ranks: dict[tuple[str, str], int] = {}
+    for _, event, _ in found:
+        ranks[event.name, event.system] = min(event.rank, ranks.get((event.name, event.system), event.rank))
+    first = sorted(found, key=lambda stored: (ranks[stored.event.name, stored.event.system], stored.event.name, stored.event.system))
+    return {
+        "subject": _TITLES[kind][len(found) > 1].format(f"{len(found):,}"),
+        "count": len(found),
+        "url": origin + _list_path(kind, found),
+        "items": [_item(stored, origin) for stored in first[:ITEMS_MAX]],
+    }
+
+
+def payload_of(kind: str, found: Sequence[StoredEvent], origin: str) -> Payload:
+    """Return the message about events of one kind."""
+    data = _section(kind, found, origin)
+    if len(found) == 1:
+        data["subject"] = "{name}: {summary}".format_map(data["items"][0])
+    return {"type": kind, "timestamp": found[-1].at, "data": data}
+
+
+def digest_of(found: Sequence[StoredEvent], origin: str) -> Payload:
+    """Return the weekly digest, with a section for each kind of event."""
+    by_kind = {kind: [stored for stored in found if stored.event.kind == kind] for kind in events.KINDS}
+    sections = [{"type": kind, **_section(kind, own, origin)} for kind, own in by_kind.items() if own]
+    subject = f"Weekly digest: {', '.join(section['subject'] for section in sections)}"
+    return {
+        "type": DIGEST,
+        "timestamp": clock.now(),
+        "data": {"subject": subject, "count": len(found), "url": origin, "sections": sections},
+    }
+
+
+def trial_payload() -> Payload:
+    """Return the message of `serve notify-test`."""
+    return {"type": TEST, "timestamp": clock.now(), "data": {"subject": "Test message from supportable"}}
+
+
+def _section_lines(section: dict[str, Any], *, dated: bool) -> Iterator[str]:
+    for item in section["items"]:
+        yield f"{item['name']}: {item['summary']}"
+        yield from (f"  {line}" for line in item["explanation"])
+        if dated:
+            yield f"  Date: {day_in_words(clock.day_of(item['at']))}"
+        if item["owner"]:
+            yield f"  Owner: {item['owner']}"
+        yield from (f"  {item['url']}", "")
+    if section["count"] > 1:
+        more = section["count"] - len(section["items"])
+        yield from (f"And {more:,} more. Full list:" if more else "List:", section["url"], "")
+
+
+def text_of(payload: Payload) -> str:
+    """Return the body of a mail."""
+    data = payload["data"]
+    if payload["type"] == TEST:
+        lines = ["This is a test. Notifications from supportable can reach this address.", ""]
+    elif payload["type"] == DIGEST:
+        lines = [line for part in data["sections"] for line in (f"== {part['subject']} ==", "", *_section_lines(part, dated=True))]
+    else:
+        lines = [*([f"{data['subject']}.", ""] if data["count"] > 1 else []), *_section_lines(data, dated=False)]
+    return "\n".join([*lines, "-- ", "Sent by supportable. To change what you receive, ask the operator of the server.", ""])

@@ -1,0 +1,118 @@
+"""Events that people are notified of, and the marks that keep an event from being found twice."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Iterable, Mapping
+from secrets import token_hex
+from typing import NamedTuple
+from urllib.parse import quote
+
+from supportable.serve import clock
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
+
+ANSWER_CHANGED, SUPPORT_ENDING, NODE_SILENT = "answer.changed", "support.ending", "node.silent"
+CASE_ASSIGNED, CASE_LATE, TOKEN_EXPIRING = "case.assigned", "case.late", "token.expiring"
+KINDS = (ANSWER_CHANGED, SUPPORT_ENDING, NODE_SILENT, CASE_ASSIGNED, CASE_LATE, TOKEN_EXPIRING)
+
+HELD, READY, FOR_DIGEST = "held", "ready", "digest"
+"""The stages of an event. Those of a daily pass are held until it ends, so that the whole pass makes one message."""
+
+
+class Event(NamedTuple):
+    """One thing that happened to a system or a case.
+
+    `owner` is the owner at that moment; it is empty for a case that has no system. `rank` sorts the most urgent first. `details` are the
+    values that webhooks get beside the text. `person` is who a case is assigned to. Recipients who cover `already_notified`, an earlier
+    owner, had this event before.
+    """
+
+    kind: str
+    name: str
+    owner: str
+    summary: str
+    lines: tuple[str, ...]
+    path: str
+    details: Mapping[str, str | int]
+    system: str = ""
+    case: str = ""
+    rank: int = 0
+    person: str = ""
+    already_notified: str = ""
+
+
+class StoredEvent(NamedTuple):
+    """An event with its time, and the owner that its system or case has now (`None` if that no longer exists)."""
+
+    at: str
+    event: Event
+    current_owner: str | None
+
+
+def new_id() -> str:
+    """Return a unique id that sorts by time."""
+    return f"{time.time_ns():016x}{token_hex(8)}"
+
+
+def system_path(system: str, deployment: str) -> str:
+    """Return the path of the page of a system, which is a deployment or a row of a fleet."""
+    return f"/deployments/{quote(deployment, safe='')}" if deployment else f"/systems/{system}"
+
+
+def record(database: Database, events: Iterable[Event], stage: str = READY) -> None:
+    """Store events in the caller's transaction."""
+    prefix, at = new_id(), clock.now()
+    rows = [(LOCAL, f"{prefix}{number:08x}", stage, at, event.system, event.case, json.dumps(event)) for number, event in enumerate(events)]
+    if rows:
+        database.write_each("INSERT INTO outbox_events VALUES (?, ?, ?, ?, ?, ?, ?)", rows)
+
+
+def oldest(database: Database, stage: str) -> str:
+    """Return the time of the oldest event at a stage, or an empty string."""
+    row = database.row("SELECT at FROM outbox_events WHERE tenant = ? AND stage = ? ORDER BY at LIMIT 1", LOCAL, stage)
+    return str(row[0]) if row else ""
+
+
+def at_stage(database: Database, stage: str) -> list[StoredEvent]:
+    """Return the events at a stage, oldest first."""
+    query = """
+        SELECT e.at, e.event, coalesce(s.owner, c.owner) FROM outbox_events e
+        LEFT JOIN systems s ON s.tenant = e.tenant AND s.id = e.system
+        LEFT JOIN case_systems c ON c.tenant = e.tenant AND c.case_id = e.case_id
+        WHERE e.tenant = ? AND e.stage = ? ORDER BY e.id"""
+    return [StoredEvent(at, Event(*json.loads(text)), owner) for at, text, owner in database.rows(query, LOCAL, stage)]
+
+
+def advance(database: Database, stage: str, to: str | None) -> None:
+    """Move all events of a stage to another one, or delete them."""
+    if to is None:
+        database.write("DELETE FROM outbox_events WHERE tenant = ? AND stage = ?", LOCAL, stage)
+    else:
+        database.write("UPDATE outbox_events SET stage = ? WHERE tenant = ? AND stage = ?", to, LOCAL, stage)
+
+
+def marks(database: Database, kind: str) -> dict[str, str]:
+    """Return the marks of a kind by their subjects."""
+    return {row[0]: row[1] for row in database.rows("SELECT subject, value FROM outbox_marks WHERE tenant = ? AND kind = ?", LOCAL, kind)}
+
+
+def set_marks(database: Database, kind: str, wanted: Mapping[str, str]) -> None:
+    """Replace the marks of a kind. Only differences are written."""
+    stored = marks(database, kind)
+    if stored != wanted:
+        gone = ((LOCAL, kind, subject) for subject, value in stored.items() if wanted.get(subject) != value)
+        database.write_each("DELETE FROM outbox_marks WHERE tenant = ? AND kind = ? AND subject = ?", gone)
+        new = ((LOCAL, kind, subject, value) for subject, value in wanted.items() if stored.get(subject) != value)
+        database.write_each("INSERT INTO outbox_marks VALUES (?, ?, ?, ?)", new)
+
+
+def mark(database: Database, kind: str) -> str:
+    """Return the mark of a kind that has only one, or an empty string."""
+    return marks(database, kind).get("", "")
+
+
+def set_mark(database: Database, kind: str, value: str) -> None:
+    """Write the mark of a kind that has only one."""
+    set_marks(database, kind, {"": value})

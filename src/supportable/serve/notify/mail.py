@@ -1,0 +1,90 @@
+"""Writes a message as a plain-text mail, and hands it to the SMTP server.
+
+The headers are written here and not by `email.message`, which would decode RFC 2047 words that it finds in users' text.
+"""
+
+from __future__ import annotations
+
+import json
+import smtplib
+import ssl
+from binascii import b2a_qp
+from contextlib import closing, suppress
+from datetime import datetime
+from email.header import Header
+from email.utils import format_datetime
+
+from supportable.errors import reason_of
+from supportable.serve.notify.content import one_line, text_of
+from supportable.serve.notify.outbox import Message, Undelivered
+from supportable.serve.notify.settings import MailServer, Notifications
+
+TIMEOUT_S = 30
+SUBJECT_MAX = 200
+
+
+def mail_bytes(message: Message, sender: str) -> bytes:
+    """Return the mail. It is the same for every attempt."""
+    payload = json.loads(message.payload)
+    subject = one_line(payload["data"]["subject"], SUBJECT_MAX)
+    if not subject.isascii() or "=?" in subject:
+        subject = Header(subject, "utf-8", header_name="Subject").encode(linesep="\r\n")
+    headers = {
+        "From": f"supportable <{sender}>",
+        "To": message.target,
+        "Subject": subject,
+        "Date": format_datetime(datetime.fromisoformat(message.at)),
+        "Message-ID": f"<{message.id}@{sender.rpartition('@')[2]}>",
+        "Auto-Submitted": "auto-generated",
+        "X-Supportable-Event": payload["type"],
+        "MIME-Version": "1.0",
+        "Content-Type": "text/plain; charset=utf-8",
+        "Content-Transfer-Encoding": "quoted-printable",
+    }
+    head = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
+    return f"{head}\r\n".encode("ascii") + b2a_qp(text_of(payload).encode()).replace(b"\n", b"\r\n")
+
+
+def send_mail(message: Message, notifications: Notifications) -> None:
+    """Deliver a mail, or raise `Undelivered`.
+
+    Only a 5xx reply to the recipient or to the content is permanent. Other refusals are about the settings, which can be corrected.
+    """
+    server = notifications.mail
+    assert server is not None
+    try:
+        with closing(_connect(server, notifications)) as client:
+            if server.security == "starttls":
+                client.starttls(context=notifications.tls_context())
+            if server.user:
+                client.login(server.user, server.password)
+            client.sendmail(server.sender, [message.target], mail_bytes(message, server.sender))
+            with suppress(OSError):
+                client.quit()
+    except smtplib.SMTPRecipientsRefused as error:
+        code, reply = error.recipients[message.target]
+        raise Undelivered(f"the mail server refused the recipient: {_reply(code, reply)}", permanent=code >= 500) from None
+    except smtplib.SMTPResponseException as error:
+        permanent = isinstance(error, smtplib.SMTPDataError) and error.smtp_code >= 500
+        raise Undelivered(f"the mail server replied: {_reply(error.smtp_code, error.smtp_error)}", permanent=permanent) from None
+    except (OSError, UnicodeError) as error:
+        raise Undelivered(f"cannot use the mail server {server.host}:{server.port}: {connection_problem(error)}") from None
+
+
+def connection_problem(error: Exception) -> str:
+    """Return why a connection failed."""
+    if isinstance(error, ssl.SSLCertVerificationError):
+        return f"its certificate is not trusted ({error.verify_message}); for your own authority, set `ca_file`"
+    return (reason_of(error) if isinstance(error, OSError) and error.strerror else str(error)) or type(error).__name__
+
+
+def _connect(server: MailServer, notifications: Notifications) -> smtplib.SMTP:
+    # Without a name of its own, smtplib would look this machine's name up in DNS.
+    name = server.sender.rpartition("@")[2]
+    if server.security == "tls":
+        return smtplib.SMTP_SSL(server.host, server.port, name, timeout=TIMEOUT_S, context=notifications.tls_context())
+    return smtplib.SMTP(server.host, server.port, name, timeout=TIMEOUT_S)
+
+
+def _reply(code: int, text: bytes | str) -> str:
+    return f"{code} {text.decode(errors='replace') if isinstance(text, bytes) else text}"

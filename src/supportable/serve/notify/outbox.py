@@ -1,0 +1,141 @@
+"""The messages that wait for delivery, were sent or have failed; also for the administrators' page and for metrics.
+
+A message never changes once it is written, so a repeat has the same id and content. Its content is erased when it has been sent.
+"""
+
+from __future__ import annotations
+
+import json
+from datetime import timedelta
+from typing import NamedTuple
+
+from supportable.serve import clock
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
+from supportable.serve.notify.content import Payload, one_line
+from supportable.serve.notify.events import new_id
+
+PENDING, SENT, FAILED = "pending", "sent", "failed"
+FIRST_DELAY_S, DELAY_MAX_S = 5, 3_600
+ATTEMPTS_MAX = 125
+"""About five days. Attempts are counted and not time, so that a server that was stopped does not give up at its start."""
+SENT_KEPT = timedelta(days=30)
+
+
+class Audience(NamedTuple):
+    """Why a message may go to its target: it covers these `owners`, or it is the address of this `person`."""
+
+    owners: tuple[str, ...] = ()
+    person: str = ""
+
+
+class Message(NamedTuple):
+    """A message to deliver; `payload` is JSON."""
+
+    id: str
+    at: str
+    channel: str
+    target: str
+    audience: Audience
+    payload: str
+    attempts: int = 0
+
+
+class Listed(NamedTuple):
+    """A message as administrators see it. `next_at` is the next attempt while it is pending, and otherwise the last one."""
+
+    id: str
+    at: str
+    channel: str
+    target: str
+    subject: str
+    state: str
+    attempts: int
+    next_at: str
+    last_error: str
+
+
+class Undelivered(Exception):
+    """A message was not accepted. It is tried again unless the refusal is `permanent`, and not before `retry_after_s`."""
+
+    def __init__(self, reason: str, *, permanent: bool = False, retry_after_s: int = 0) -> None:
+        super().__init__(one_line(reason))
+        self.permanent, self.retry_after_s = permanent, retry_after_s
+
+
+def new_message(channel: str, target: str, audience: Audience, payload: Payload) -> Message:
+    """Return a message with a new id."""
+    return Message(f"msg_{new_id()}", clock.now(), channel, target, audience, json.dumps(payload, separators=(",", ":")))
+
+
+def add(database: Database, channel: str, target: str, audience: Audience, payload: Payload) -> None:
+    """Store a message in the caller's transaction."""
+    message = new_message(channel, target, audience, payload)
+    values = (LOCAL, message.id, message.at, channel, target, json.dumps(audience), payload["data"]["subject"], message.payload, PENDING)
+    database.write("INSERT INTO outbox VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, '')", *values, message.at)
+
+
+def due(database: Database) -> list[Listed]:
+    """Return the messages whose next attempt is due, oldest first."""
+    return _listed(database, "AND state = ? AND next_at <= ? ORDER BY id", PENDING, clock.now())
+
+
+def load_due(database: Database, message_id: str) -> Message | None:
+    """Return a message, unless it is no longer due."""
+    query = "SELECT at, channel, target, audience, payload, attempts FROM outbox WHERE tenant = ? AND id = ? AND state = ? AND next_at <= ?"
+    if (row := database.row(query, LOCAL, message_id, PENDING, clock.now())) is None:
+        return None
+    at, channel, target, audience, payload, attempts = row
+    owners, person = json.loads(audience)
+    return Message(message_id, at, channel, target, Audience(tuple(owners), person), payload, attempts)
+
+
+def record_attempt(database: Database, message: Message, failure: Undelivered | None) -> str:
+    """Record that a message was sent, or why it was not; return its new state."""
+    attempts, state, payload, delay = message.attempts + 1, SENT, "", 0
+    if failure is not None:
+        state, payload = FAILED if failure.permanent or attempts >= ATTEMPTS_MAX else PENDING, message.payload
+        delay = min(max(FIRST_DELAY_S * 3**message.attempts, failure.retry_after_s), DELAY_MAX_S) if state == PENDING else 0
+    database.write(
+        "UPDATE outbox SET state = ?, payload = ?, attempts = ?, next_at = ?, last_error = ? WHERE tenant = ? AND id = ? AND state = ?",
+        *(state, payload, attempts, clock.now(timedelta(seconds=delay)), str(failure or ""), LOCAL, message.id, PENDING),
+    )
+    return state
+
+
+def hasten(database: Database) -> None:
+    """Make every pending message due now."""
+    database.write("UPDATE outbox SET next_at = ? WHERE tenant = ? AND state = ?", clock.now(), LOCAL, PENDING)
+
+
+def remove_old(database: Database) -> None:
+    """Delete messages that were sent long ago. Failed ones stay until an administrator retries or discards them."""
+    database.write("DELETE FROM outbox WHERE tenant = ? AND state = ? AND next_at < ?", LOCAL, SENT, clock.now(-SENT_KEPT))
+
+
+def _listed(database: Database, rest: str, *values: object) -> list[Listed]:
+    query = f"SELECT {', '.join(Listed._fields)} FROM outbox WHERE tenant = ? {rest}"  # noqa: S608 - our own pieces
+    return [Listed(*row) for row in database.rows(query, LOCAL, *values)]
+
+
+def recent(database: Database, *, state: str = "", before: str = "", limit: int = 100) -> list[Listed]:
+    """Return the newest messages, of one state or of all, that are older than the id `before`. They are about all owners."""
+    filters = {name: value for name, value in (("state = ?", state), ("id < ?", before)) if value}
+    return _listed(database, "".join(f"AND {name} " for name in filters) + "ORDER BY id DESC LIMIT ?", *filters.values(), limit)
+
+
+def counts(database: Database) -> dict[str, int]:
+    """Return the number of messages in each state."""
+    rows = database.rows("SELECT state, count(*) FROM outbox WHERE tenant = ? GROUP BY state", LOCAL)
+    return dict.fromkeys((PENDING, SENT, FAILED), 0) | {row[0]: row[1] for row in rows}
+
+
+def retry(database: Database, message_id: str | None = None) -> int:
+    """Try a message that was not sent again now, or all of them; return how many. The caller commits."""
+    statement = "UPDATE outbox SET state = ?, attempts = 0, next_at = ? WHERE tenant = ? AND state != ? AND id = coalesce(?, id)"
+    return database.write(statement, PENDING, clock.now(), LOCAL, SENT, message_id)
+
+
+def discard(database: Database, message_id: str | None = None) -> int:
+    """Delete a failed message, or all of them; return how many. The caller commits."""
+    return database.write("DELETE FROM outbox WHERE tenant = ? AND state = ? AND id = coalesce(?, id)", LOCAL, FAILED, message_id)

@@ -1,0 +1,74 @@
+"""Reminders 180, 90 and 30 days before support ends.
+
+Each system and date remembers the last reminder that it had. Only the latest one that is due is recorded, so a system that arrives 100
+days before the date gets one reminder and not two. A new owner gets the current reminder again.
+"""
+
+from __future__ import annotations
+
+from datetime import date
+
+from supportable.answer.sentences import day_in_words
+from supportable.pages.words import counted
+from supportable.serve import clock
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
+from supportable.serve.kept.summaries import END
+from supportable.serve.notify import events
+from supportable.serve.notify.events import SUPPORT_ENDING, Event
+
+REMINDER_DAYS = (180, 90, 30)
+_LAST_DATE = "last pass"
+_DUE = """
+    SELECT a.source, s.id, s.name, s.owner, t.day, coalesce(o.deployment, ''), t.term, r.days, r.owner
+    FROM answers a CROSS JOIN answer_terms t CROSS JOIN systems s
+    LEFT JOIN sources o ON o.tenant = a.tenant AND o.id = a.source
+    LEFT JOIN outbox_reminders r ON r.tenant = a.tenant AND r.source = a.source AND r.system = s.id AND r.day = t.day
+    WHERE a.tenant = ? AND t.tenant = a.tenant AND t.answer = a.id AND t.kind = ? AND t.day BETWEEN ? AND ?
+    AND s.tenant = a.tenant AND s.answer = a.id
+    AND NOT EXISTS (SELECT 1 FROM deployments d WHERE d.tenant = s.tenant AND d.origin = s.id)"""
+
+
+def record_reminders(database: Database, today: str, stage: str, source: str = "") -> None:
+    """Record the reminders that are due, for one source or for all, in the caller's transaction."""
+    values = (LOCAL, END, today, clock.days_on(today, max(REMINDER_DAYS)))
+    rows = database.rows(f"{_DUE} AND a.source = ?", *values, source) if source else database.rows(_DUE, *values)
+    found: dict[tuple[str, str, str], tuple[int, Event]] = {}
+    for source_id, system, name, owner, day, deployment, text, last_days, last_owner in rows:
+        left = (date.fromisoformat(day) - date.fromisoformat(today)).days
+        days = min(limit for limit in REMINDER_DAYS if left <= limit)
+        repeated = last_days is not None and last_days <= days
+        if repeated and last_owner == owner:
+            continue
+        earlier, when = found.get((source_id, system, day)), f"in {counted(left, 'day')}" if left else "today"
+        event = Event(
+            kind=SUPPORT_ENDING,
+            name=name,
+            owner=owner,
+            summary=f"support ends {when}, on {day_in_words(day)}",
+            lines=tuple(sorted((*(earlier[1].lines if earlier else ()), f"{text[:1].upper()}{text[1:]}."))),
+            path=events.system_path(system, deployment),
+            details={"date": day, "days_left": left, "reminder": days},
+            system=system,
+            rank=left,
+            already_notified=last_owner if repeated else "",
+        )
+        found[source_id, system, day] = (days, event)
+    if found:
+        database.write_each(
+            """INSERT INTO outbox_reminders VALUES (?, ?, ?, ?, ?, ?)
+            ON CONFLICT (tenant, source, system, day) DO UPDATE SET days = excluded.days, owner = excluded.owner""",
+            ((LOCAL, *key, days, event.owner) for key, (days, event) in found.items()),
+        )
+        events.record(database, (event for _, event in found.values()), stage)
+
+
+def finish_pass(database: Database, today: str) -> None:
+    """Once all answers are current: record the day's reminders, release the events that were held, and commit."""
+    if events.mark(database, _LAST_DATE) != today or events.oldest(database, events.HELD):
+        database.begin()
+        record_reminders(database, today, events.READY)
+        database.write("DELETE FROM outbox_reminders WHERE tenant = ? AND day < ?", LOCAL, clock.days_on(today, -max(REMINDER_DAYS)))
+        events.set_mark(database, _LAST_DATE, today)
+        events.advance(database, events.HELD, events.READY)
+        database.commit()

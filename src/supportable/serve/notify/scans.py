@@ -1,0 +1,135 @@
+"""Finds the events that no transaction of this database causes: silent nodes, expiring tokens, and what happens to cases.
+
+Each event is stored in one transaction with a mark that says it was seen, so it is found exactly once.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from datetime import timedelta
+from hashlib import sha256
+from urllib.parse import quote
+
+from supportable.answer.sentences import day_in_words
+from supportable.case import brief, casework, forgetting
+from supportable.case.casework import CaseRow, CaseStore
+from supportable.serve import clock
+from supportable.serve.kept.answers import NO_OWNER, system_id
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
+from supportable.serve.kept.sources import Source
+from supportable.serve.kept.summaries import term
+from supportable.serve.notify import events
+from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_SILENT, TOKEN_EXPIRING, Event
+
+TOKEN_NOTICE = timedelta(days=14)
+_ENABLED = "enabled at"
+
+
+def enable(database: Database) -> None:
+    """Record since when there are notifications. Cases that were handed over earlier are not announced."""
+    database.begin()
+    if not events.mark(database, _ENABLED):
+        events.set_mark(database, _ENABLED, clock.now())
+
+
+def _announce(database: Database, kind: str, current: Mapping[tuple[str, ...], Event]) -> None:
+    """Record the events whose condition is new, and forget the conditions that no longer hold."""
+    keyed = {sha256(ascii(key).encode()).hexdigest()[:32]: event for key, event in current.items()}
+    seen = events.marks(database, kind)
+    events.record(database, (event for key, event in keyed.items() if key not in seen))
+    events.set_marks(database, kind, dict.fromkeys(keyed, ""))
+
+
+def _date(moment: str) -> str:
+    return day_in_words(clock.day_of(moment))
+
+
+def scan_nodes(database: Database, silent_after: timedelta) -> None:
+    """Record the nodes that have fallen silent since the last scan."""
+    database.begin()
+    query = """
+        SELECT d.id, d.name, d.owner, n.node, n.heard_at FROM node_reports n
+        JOIN deployments d ON d.tenant = n.tenant AND d.id = n.deployment
+        WHERE n.tenant = ? AND n.heard_at < ? ORDER BY d.id, n.node"""
+    silent: dict[tuple[str, ...], Event] = {
+        (deployment, node, heard_at): Event(
+            kind=NODE_SILENT,
+            name=name,
+            owner=term(owner) or NO_OWNER,
+            summary=f"node {node} stopped reporting",
+            lines=(f"Its last report arrived on {_date(heard_at)}, so the answer may be out of date.", "Check its timer and its token."),
+            path=events.system_path("", deployment),
+            details={"node": node, "last_report": heard_at},
+            system=system_id(Source(LOCAL, deployment=deployment), ""),
+        )
+        for deployment, name, owner, node, heard_at in database.rows(query, LOCAL, clock.now(-silent_after))
+    }
+    _announce(database, NODE_SILENT, silent)
+
+
+def scan_tokens(database: Database) -> None:
+    """Record the tokens for sending evidence that are about to expire, or that expired while the server was stopped."""
+    database.begin()
+    query = """
+        SELECT k.digest, k.name, k.ends_at, k.deployment, coalesce(d.name, k.new_deployment), coalesce(d.owner, k.owner) FROM keys k
+        LEFT JOIN deployments d ON d.tenant = k.tenant AND d.id = k.deployment
+        WHERE k.tenant = ? AND k.may = 'send' AND k.ends_at < ? ORDER BY k.ends_at"""
+    expiring: dict[tuple[str, ...], Event] = {
+        (digest,): Event(
+            kind=TOKEN_EXPIRING,
+            name=name or token,
+            owner=term(owner) or NO_OWNER,
+            summary=f"a token for sending evidence {'expires' if ends_at > clock.now() else 'expired'} on {_date(ends_at)}",
+            lines=(f"Token: {token}", "Create a new token and install it on the nodes that use this one."),
+            path=events.system_path("", deployment) if deployment else "/access",
+            details={"token": token, "expires": ends_at},
+            system=system_id(Source(LOCAL, deployment=deployment), "") if deployment else "",
+        )
+        for digest, token, ends_at, deployment, name, owner in database.rows(query, LOCAL, clock.now(TOKEN_NOTICE))
+    }
+    _announce(database, TOKEN_EXPIRING, expiring)
+
+
+def scan_cases(database: Database, store: CaseStore) -> None:
+    """Record the cases that were handed over since the last scan, and those that have become late.
+
+    The cases are read before the database is locked. A request that opens a case holds that lock until the case has its owner.
+    """
+    rows, cursors, since = casework.listed(store), events.marks(database, CASE_ASSIGNED), events.mark(database, _ENABLED)
+    changed = [row for row in rows if row.number > int(cursors.get(row.case, 0)) and row.last_at >= since]
+    handovers = [found for row in changed for found in _handovers(store, row, int(cursors.get(row.case, 0)), since)]
+    database.begin()
+    if events.marks(database, CASE_ASSIGNED) != cursors:
+        return
+    owned = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = ?", LOCAL)
+    owners = {case: term(owner) or NO_OWNER for case, owner in owned}
+    events.record(database, (event._replace(owner=owners.get(event.case, "")) for event in handovers))
+    events.set_marks(database, CASE_ASSIGNED, cursors | {row.case: str(row.number) for row in changed})
+    late = (row for row in rows if brief.is_wanted(row.summary, clock.today(), owner=None, is_open=True, late=True))
+    _announce(database, CASE_LATE, {(row.case, row.summary["next"]["until"]): _late(row, owners.get(row.case, "")) for row in late})
+
+
+def _case_event(kind: str, row: CaseRow, summary: str, *lines: str, **details: str) -> Event:
+    issue = f"Issue: {row.summary.get('title', '')}"
+    return Event(
+        kind, f"Case {row.case}", "", summary, (issue, *lines), f"/cases/{quote(row.case, safe='')}", {"case": row.case, **details}
+    )
+
+
+def _handovers(store: CaseStore, row: CaseRow, cursor: int, since: str) -> Iterator[Event]:
+    """Yield the entries after the cursor that give a case to somebody. Opening a case for oneself is not a handover."""
+    for entry in forgetting.restored(store.events(row.case))[cursor : row.number]:
+        assignee, by = str(entry.body.get("owner") or ""), str(entry.body.get("person") or "")
+        to_self = assignee.casefold() == by.casefold()
+        is_handover = not to_self if entry.kind == "opened" else entry.kind == "recorded" and entry.body.get("what") == "owner"
+        if is_handover and assignee and entry.at >= since:
+            event = _case_event(CASE_ASSIGNED, row, f"handed over to {assignee}", *([f"By: {by}"] if by else []), assignee=assignee, by=by)
+            yield event._replace(case=row.case, person="" if to_self else assignee)
+
+
+def _late(row: CaseRow, owner: str) -> Event:
+    step, assignee = row.summary["next"], str(row.summary.get("owner") or "")
+    lines = [f"Waiting for: {step['words']}", *([f"Assigned to: {assignee}"] if assignee else [])]
+    event = _case_event(CASE_LATE, row, f"late, was due on {day_in_words(step['until'])}", *lines, assignee=assignee, due=step["until"])
+    return event._replace(case=row.case, owner=owner, person=assignee)

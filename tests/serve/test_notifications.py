@@ -1,0 +1,273 @@
+"""Who is told what, and once: events, recipients and reminders, on made-up systems and without a network."""
+
+import json
+import random
+import re
+from contextlib import closing
+from datetime import datetime, timedelta
+
+import pytest
+import time_machine
+
+from running_console import EXAMPLES
+from shipped import CACHE
+from supportable.answer.endings import Ending
+from supportable.case import casework
+from supportable.case.commands import Beside, Record
+from supportable.policy.question import Question
+from supportable.serve import clock
+from supportable.serve.access import people
+from supportable.serve.access.roles import Grant
+from supportable.serve.config import Settings
+from supportable.serve.kept import due
+from supportable.serve.kept.answers import Judged, Storing, store_answers
+from supportable.serve.kept.database import open_database, upgrade
+from supportable.serve.kept.sources import Basis, Notes, Source
+from supportable.serve.kept.summaries import Finding, Summary
+from supportable.serve.notify import content, outbox, routing, scans
+from supportable.serve.notify.reminders import finish_pass
+from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+
+ORIGIN = "https://support.example.com"
+GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
+BAD = GOOD._replace(status="not-supported", problems=(Finding("not-supported", "Fencing is off.", "Turn it on.", None),))
+EVERYBODY, RED, BLUE = Recipient(MAIL, "all"), Recipient(MAIL, "red", ("Red",)), Recipient(MAIL, "blue", ("Blue",))
+
+
+@pytest.fixture
+def time():
+    """Tuesday noon."""
+    with time_machine.travel(datetime(2027, 1, 5, 12).astimezone().timestamp()) as traveller:
+        yield traveller
+
+
+@pytest.fixture
+def database(tmp_path, time):
+    upgrade(tmp_path / "console.sqlite")
+    with open_database(tmp_path / "console.sqlite") as opened:
+        scans.enable(opened)
+        yield opened
+
+
+def store(database, systems, *, tenant="local", notify=True, facts="", policy=""):
+    """Store a fleet whose `systems` are pairs of an owner and a summary, by name."""
+    database.write("INSERT INTO fleets VALUES (?, 'f', 'f', '', '', '', '') ON CONFLICT DO NOTHING", tenant)
+    judged = [Judged(name, name, owner, place) for place, (name, (owner, _)) in enumerate(systems.items())]
+    basis, summaries = Basis(facts or repr(systems), "", clock.today(), policy), [summary for _, summary in systems.values()]
+    store_answers(database, Source(tenant, fleet="f"), basis, summaries, judged, Notes(), Storing("9999", notify))
+
+
+def settings_of(*recipients, **more):
+    grants = (Grant("red", "engineer", ("Red",)), Grant("blue", "engineer", ("Blue",)))
+    return Settings(grants=grants, notifications=Notifications(recipients, **more))
+
+
+def messages(database, *recipients, **more):
+    """Return the payloads of the new messages by their target, and take them out of the outbox."""
+    routing.route(database, settings_of(*recipients, **more), ORIGIN)
+    found = {}
+    for target, payload in database.rows("SELECT target, payload FROM outbox ORDER BY id"):
+        found.setdefault(target, []).append(json.loads(payload))
+    database.write("DELETE FROM outbox")
+    return found
+
+
+def subjects(database, *recipients, **more):
+    return {target: [payload["data"]["subject"] for payload in own] for target, own in messages(database, *recipients, **more).items()}
+
+
+def test_a_run_is_one_message_for_each_recipient_with_only_their_systems(database):
+    """It has their count, their first systems and a link to their list; nothing comes of a transaction that was rolled back."""
+    owners = {f"red{number:03}": "Red" for number in range(300)} | {"blue0": "Blue", "nobody0": ""}
+    store(database, {name: (owner, GOOD) for name, owner in owners.items()})
+    database.commit()
+    broken = {name: (owner, BAD) for name, owner in owners.items()}
+    store(database, broken)
+    database.roll_back()
+    assert messages(database, EVERYBODY) == {}
+
+    store(database, broken)
+    unconcerned = (Recipient(MAIL, "green", ("Green",)), Recipient(MAIL, "cases", kinds=("case.late",)))
+    found = messages(database, EVERYBODY, Recipient(MAIL, "all", ("Red",)), RED, BLUE, *unconcerned)
+
+    assert {target: [payload["data"]["count"] for payload in own] for target, own in found.items()} == {
+        "all": [302],
+        "red": [300],
+        "blue": [1],
+    }
+    assert re.search(rf"And 290 more. Full list:\n{ORIGIN}/changes\?run=\d+&owner=Red\n", content.text_of(found["red"][0]))
+    assert content.text_of(found["blue"][0]).splitlines()[:5] == [
+        "blue0: Not supported (was: Supported)",
+        "  Fencing is off.",
+        "  Fix: Turn it on.",
+        "  Cause: a new export of the fleet.",
+        "  Owner: Blue",
+    ]
+    assert messages(database, EVERYBODY) == {}
+
+
+def test_there_are_no_events_without_notifications_or_for_other_tenants(database):
+    """Neither changes nor reminders."""
+    for summary in (GOOD, BAD._replace(endings=(Ending("2027-02-01", "A ends"),))):
+        store(database, {"a": ("Red", summary)}, notify=False)
+        store(database, {"a": ("Red", summary)}, tenant="other")
+
+    assert len(database.rows("SELECT 1 FROM changes")) == 2
+    assert not database.rows("SELECT 1 FROM outbox_events")
+
+
+def test_the_changes_of_a_pass_wait_for_its_end_and_name_their_cause(database, time):
+    """But not for ever."""
+    store(database, {"a": ("Red", GOOD)}, facts="same")
+    store(database, {"a": ("Red", BAD)}, facts="same", policy="new")
+    assert messages(database, RED) == {}
+    finish_pass(database, clock.today())
+    assert messages(database, RED)["red"][0]["data"]["items"][0]["cause"] == "policy"
+
+    time.shift(timedelta(days=1))
+    store(database, {"a": ("Red", GOOD)}, facts="same", policy="new")
+    time.shift(timedelta(hours=2))
+    assert messages(database, RED)["red"][0]["data"]["items"][0]["cause"] == "date"
+
+
+def test_nobody_hears_of_a_system_that_belongs_to_another_owner(database, time):
+    """Systems change answers and owners at random. Messages and digests have only what the recipient owns at that time."""
+    draw, counted = random.Random(40), 0
+    recipients = (RED, BLUE, Recipient(MAIL, "red weekly", ("Red",), weekly=True))
+    ending = BAD._replace(endings=(Ending("2027-03-01", "A ends"),))
+    for _ in range(30):
+        for _ in range(draw.randint(1, 2)):
+            systems = {f"s{number}": (draw.choice(("Red", "Red", "Blue")), draw.choice((GOOD, BAD, ending))) for number in range(2)}
+            store(database, systems)
+        time.shift(timedelta(days=2))
+        for target, payloads in messages(database, *recipients).items():
+            owner = target.split()[0].title()
+            for section in (part for payload in payloads for part in payload["data"].get("sections", [payload["data"]])):
+                counted += section["count"]
+                assert section["count"] == len(section["items"])
+                assert {(item["owner"], systems[item["name"]][0]) for item in section["items"]} == {(owner, owner)}
+    assert counted > 30
+
+
+def test_a_new_owner_learns_the_answer_but_not_the_past_and_gets_the_reminder_again(database):
+    """Those who had the reminder already do not get it twice."""
+    endings = (Ending("2027-03-01", "A ends"),)
+    store(database, {"a": ("Red", BAD._replace(endings=endings))})
+    assert set(messages(database, EVERYBODY, RED, BLUE)) == {"all", "red"}
+
+    store(database, {"a": ("Blue", GOOD._replace(endings=endings))})
+    found = messages(database, EVERYBODY, RED, BLUE)
+
+    assert {target: [payload["type"] for payload in own] for target, own in found.items()} == {
+        "all": ["answer.changed"],
+        "blue": ["answer.changed", "support.ending"],
+    }
+    assert "Fencing" not in json.dumps(found["blue"]) and "not-supported" not in json.dumps(found["blue"])
+
+
+def test_each_reminder_is_sent_once_and_only_the_one_that_is_due(database, time):
+    """Also for a system that arrives 100 days before its end, and after the server was stopped across two reminders."""
+    ends = {"steady": 185, "arrives": 100, "missed": 400}
+    store(
+        database,
+        {name: ("", GOOD._replace(endings=(Ending(clock.days_on(clock.today(), days), "A ends"),))) for name, days in ends.items()},
+    )
+    found, day = [], 0
+    for next_day in (0, 0, 4, 5, 6, 9, 10, 11, 70, 71, 95, 101, 154, 155, 156, 186, 380, 381, 401):
+        time.shift(timedelta(days=next_day - day))
+        day = next_day
+        due.move_on(database, clock.today(), "")
+        finish_pass(database, clock.today())
+        items = [item for payload in messages(database, EVERYBODY).get("all", ()) for item in payload["data"]["items"]]
+        found += [(item["name"], item["reminder"], item["days_left"]) for item in items]
+
+    assert sorted(found, key=lambda row: row[0]) == [
+        *(("arrives", 180, 100), ("arrives", 90, 90), ("arrives", 30, 30)),
+        ("missed", 30, 20),
+        *(("steady", 180, 180), ("steady", 90, 90), ("steady", 30, 30)),
+    ]
+
+
+def test_the_digest_comes_once_a_week_and_not_when_nothing_happened(database, time):
+    """It has all that happened since the last one, also if the server was stopped on its day."""
+    weekly, sent = Recipient(MAIL, "weekly", weekly=True), {}
+    store(database, {"a": ("", GOOD)})
+    for day in range(28):
+        if day in (1, 2, 15):
+            store(database, {"a": ("", GOOD if day == 2 else BAD)})
+        if day not in (20, 21) and (found := subjects(database, weekly)):
+            sent[clock.today()] = found["weekly"]
+        time.shift(timedelta(days=1))
+
+    assert sent == {"2027-01-11": ["Weekly digest: 2 answers changed"], "2027-01-27": ["Weekly digest: 1 answer changed"]}
+
+
+def test_a_silent_node_and_an_expiring_token_are_announced_once(database, time):
+    """A node that reports again and falls silent again is announced again."""
+    database.write("INSERT INTO deployments (tenant, id, name, number, owner, origin) VALUES ('local', 'db', 'Database', 0, 'Red', '')")
+    database.write(
+        "INSERT INTO node_reports (tenant, deployment, node, heard_at, collected_at, digest) VALUES ('local', 'db', 'n1', '', '', '')"
+    )
+    for may in ("send", "read"):
+        columns = "digest, kind, tenant, person, name, may, made_at, ends_at, deployment"
+        values = (may, may, clock.now(timedelta(days=20)))
+        database.write(f"INSERT INTO keys ({columns}) VALUES (?, 'token', 'local', '', 'nodes', ?, '', ?, 'db')", *values)
+    sent = {}
+    for day in range(16):
+        if day in (0, 1, 9):
+            database.write("UPDATE node_reports SET heard_at = ?", clock.now())
+        scans.scan_nodes(database, timedelta(hours=60))
+        scans.scan_tokens(database)
+        sent[day] = subjects(database, RED, BLUE)
+        time.shift(timedelta(days=1, seconds=1))
+
+    assert {day: found for day, found in sent.items() if found} == {
+        4: {"red": ["Database: node n1 stopped reporting"]},
+        6: {"red": ["Database: a token for sending evidence expires on 25 January 2027"]},
+        12: {"red": ["Database: node n1 stopped reporting"]},
+    }
+
+
+def test_cases_reach_their_assignee_only_at_an_allowed_address_and_if_they_may_see_it(database, time, tmp_path):
+    """Every handover between two scans is found, a scan that is rolled back is repeated, and a late case is announced once."""
+    for name, email, group in (("Ann", "ann@example.com", "red"), ("Bo", "bo@example.com", "blue"), ("Cy", "cy@example.org", "red")):
+        people.record(database, people.Person(name, name, email, (group,)))
+    question = Question(as_of="2009-06-30", known=clock.today(), cache=CACHE)
+    with closing(casework.store_at(str(tmp_path / "cases.sqlite"))) as cases:
+
+        def scanned():
+            scans.scan_cases(database, cases)
+            return subjects(database, RED, BLUE, personal_domains=("example.com",))
+
+        def record(case, what, **details):
+            return casework.add(cases, case, Record(what, "customer", clock.now(), details), clock.now(), beside=Beside("Eva"))
+
+        opening = casework.Opening((str(EXAMPLES / "contoso-mail"),), "It hangs", question, name="c", owner="Eva")
+        case = casework.open_case(cases, opening, clock.now(), Beside("Eva"))
+        database.write("INSERT INTO case_systems VALUES ('local', 'c', '', 'Red')")
+        assert scanned() == {}
+        database.commit()
+        for name in ("Bo", "Cy", "ann"):
+            case = record(case, "owner", owner=name)
+        scans.scan_cases(database, cases)
+        database.roll_back()
+        assert scanned() == {"red": ["3 cases were handed over"], "ann@example.com": ["Case c: handed over to ann"]}
+
+        record(case, "deadline", party="customer", act="send the logs", until="2027-01-07")
+        assert scanned() == {}
+        time.shift(timedelta(days=3))
+        late = ["Case c: late, was due on 7 January 2027"]
+        assert [scanned(), scanned()] == [{"red": late, "ann@example.com": late}, {}]
+
+
+def test_a_waiting_message_is_not_sent_to_a_recipient_who_lost_the_owner(database):
+    """The configuration is checked again before every attempt."""
+    for summary in (GOOD, BAD):
+        store(database, {"a": ("Red", summary)})
+    routing.route(database, settings_of(RED), ORIGIN)
+    message = outbox.load_due(database, outbox.due(database)[0].id)
+
+    assert routing.recipient_of(database, settings_of(Recipient(MAIL, "red")), message).target == "red"
+    for changed in (Recipient(MAIL, "red", ("Blue",)), EVERYBODY):
+        with pytest.raises(outbox.Undelivered, match="no longer lists"):
+            routing.recipient_of(database, settings_of(changed), message)
