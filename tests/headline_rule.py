@@ -12,7 +12,5 @@ def headline_faults(answer: Mapping[str, Any]) -> list[str]:
     headline, below = answer["headline"], " ".join(answer.get("details", ()))
     conditions = answer.get("conditions", ())
     faults = [f"more than one conditional: {headline}"] if len(re.findall(r"(?i)\b(?:if|unless)\b", headline)) > 1 else []
-    faults += [
-        f"a second condition in the headline: {text}" for text in conditions[1:] if text in headline and text not in conditions[0]
-    ]
+    faults += [f"a second condition in the headline: {text}" for text in conditions[1:] if text in headline and text not in conditions[0]]
     return faults + [f"a condition is not shown: {text}" for text in conditions if text not in headline and text not in below]

@@ -54,5 +54,5 @@ def test_lint_tells_dead_ends_as_notes_with_the_deployment(capsys):
     out = capsys.readouterr().out
 
     assert code == 0
-    assert "`nodes.os.release` sles-15 is supported on 2026-11-26 and until 2031-07-31" in out
+    assert "`nodes.os.release` sles-15 is supported from 2026-11-26 until 2031-07-31" in out
     assert "suse, on 2026-11-26: of 2 values whose support ends within 5 years, 2 dead ends" in " ".join(out.split())

@@ -87,7 +87,7 @@ def test_a_trusted_feed_is_installed_and_shows_what_changed(feed, tmp_path):
 
     assert code == 0 and f"revision {SHIPS}.2031, now {SHIPS}.2033" in text and "changed table row" in text and "2033-05-31" in text
     assert "31 May 2033" in check()[1] and UNSIGNED not in check()[1]
-    assert "1 pack left" in feed.run("policy", "update", feed.address)[1]
+    assert "1 pack skipped" in feed.run("policy", "update", feed.address)[1]
 
     feed.edit(2034)
     shutil.copy(feed.updates / NAME / "signed.yaml", feed.pack)

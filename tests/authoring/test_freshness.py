@@ -127,7 +127,7 @@ def test_a_changed_paragraph_names_its_clause_and_shows_the_difference(vendor, a
     assert (code, state, clauses) == (10, "changed", ["policy.size", "policy.systems"])
     assert one["difference"] == ["- A cluster has at most 16 nodes.", "+ A cluster has at most 32 nodes."]
     text = command("policy", "freshness", vendor.parents[1] / "care", "--sources", vendor.parent).stdout
-    assert "policy.size: its words are gone" in text and "+ A cluster has at most 32 nodes." in text
+    assert "policy.size: its quotation was removed" in text and "+ A cluster has at most 32 nodes." in text
 
 
 def test_a_changed_row_names_the_clauses_that_ask_a_table(vendor, asked):
@@ -145,7 +145,7 @@ def test_a_document_that_is_gone_is_told_with_its_new_place(vendor, asked):
 
     code, state, clauses, one = asked()
     assert (code, state, len(clauses)) == (10, "gone", 3)
-    assert one["note"] == "it is now new/policy.md"
+    assert one["note"] == "moved to new/policy.md"
 
 
 def test_a_clone_without_history_is_compared_by_the_quoted_words(vendor, asked, tmp_path):

@@ -37,7 +37,7 @@ def packs(*folders, documents=()):
 
 @pytest.fixture(scope="module")
 def shipped():
-    """What is found in the packs that ship."""
+    """What is found in the built-in packs."""
     return find_gaps(packs())
 
 
@@ -152,7 +152,7 @@ def test_the_witnesses_are_written_and_mistakes_are_told(command, tmp_path):
     assert files == sorted(f"gap-{number}.yaml" for number in range(1, len(json.loads(made.stdout)["gaps"]) + 1))
     assert "cannot be written" in command("policy", "gaps", *SMALL, "--witnesses", tmp_path / "no" / "where").stderr
     assert "did you mean `json`" in command("policy", "gaps", "--format", "jsom").stderr
-    assert "one name too many" in command("policy", "gaps", "KB810986").stderr
+    assert "unexpected argument" in command("policy", "gaps", "KB810986").stderr
 
 
 def values(name: str):
@@ -213,7 +213,7 @@ def test_makers_without_a_text_on_cases_are_said_to_have_published_none(tmp_path
     report = render(find_gaps([]), shipped_packs(), DAY, 400, makers=makers)
 
     assert {"veritas-cluster-server", "lifekeeper", "expresscluster", "serviceguard", "dxenterprise"} <= set(makers)
-    assert "Who answers for what: nothing published" in report and "Microsoft says: HPE is the contact" in report
+    assert "Responsibilities: no published policy" in report and "Microsoft says: HPE is the contact" in report
     assert set(makers) - set(silent_makers([*shipped_packs(), load_pack(circle(tmp_path)[1])])) == {"lifekeeper"}
 
 

@@ -140,14 +140,14 @@ def test_a_near_miss_is_shown_and_not_accepted(tmp_path, command):
     [
         ({"Model": "Modell"}, "has no column `Modell`"),
         ({"components.vendor": "components.vendr"}, "unknown field `components.vendr`"),
-        ({"components.vendor: Maker": "components.vendor: {column: Maker, match: equal-or-later}"}, "`components.vendor` has no order"),
+        ({"components.vendor: Maker": "components.vendor: {column: Maker, match: equal-or-later}"}, "`components.vendor` are not ordered"),
         ({"equal-or-later": "or-later"}, "`or-later` is not a value of `match`"),
         ({"unlisted: fails": "unlisted: no"}, "`no` is not a value of `unlisted`"),
-        ({"of: components": "of: deployment"}, "`only` chooses among items"),
+        ({"of: components": "of: deployment"}, "`only` selects items"),
         ({"issuer: contoso-storage": "issuer:"}, "`issuer` is missing or empty"),
         ({"storage-array": "array"}, "`array` is not a value of `components.kind`"),
-        ({"until: Withdrawn": "until: Part"}, "`A-1` in `Part` is not a day"),
-        ({"components.driver: Driver": "components.driver: Withdrawn"}, "the cell of `Withdrawn` is empty"),
+        ({"until: Withdrawn": "until: Part"}, "`A-1` in `Part` is not a date"),
+        ({"components.driver: Driver": "components.driver: Withdrawn"}, "the cell in `Withdrawn` is empty"),
         ({"components.driver: Driver": "components.driver: Maker"}, "`Contoso` is not a version"),
     ],
 )

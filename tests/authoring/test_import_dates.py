@@ -68,7 +68,7 @@ def judged(command, pack, deployment, day):
 
 @pytest.mark.parametrize("name", ["file.md", "answer.json", "msexchange.json"])
 def test_a_pack_made_of_any_shape_judges_the_last_day_and_the_next(command, sources, name):
-    """The release is supported on the day of its end and not on the day after, and the report says which row ended when."""
+    """The release is supported from the day of its end and not on the day after, and the report says which row ended when."""
     pack, deployment = sources / "packs" / "microsoft-lifecycle", sources / "deployment.yaml"
     deployment.write_text(DEPLOYMENT)
     made = command("policy", "import-dates", sources / name, "-o", pack)
@@ -105,7 +105,7 @@ def test_what_has_no_name_or_no_day_is_told_and_left_out(command, sources):
     """A release without a value of ours, or without a day, is listed with its line and is in no row."""
     run = command("policy", "import-dates", sources / "file.md", "-o", sources / "pack")
 
-    assert "left out: file.md:11:19: `4.0`: `4.0` is no value of `workload.release`" in run.stdout
+    assert "skipped: file.md:11:19: `4.0`: `4.0` is not a value of `workload.release`" in run.stdout
     assert '"4.0"' not in (sources / "pack" / "matrices" / "msexchange.yaml").read_text()
 
 
@@ -113,15 +113,15 @@ def test_what_has_no_name_or_no_day_is_told_and_left_out(command, sources):
     ("old", "new", "message"),
     [
         ("---\ntitle", "title", "bad.md:1: there is no YAML front matter"),
-        ("title: Microsoft Exchange", "title: [", "not readable as YAML or JSON"),
-        ("permalink: /msexchange", "permalink: /msexchangf", "bad.md:3:12: our fields do not name the product `msexchangf`"),
+        ("title: Microsoft Exchange", "title: [", "invalid YAML or JSON"),
+        ("permalink: /msexchange", "permalink: /msexchangf", "bad.md:3:12: unknown product `msexchangf`"),
         ("    eol: 2025-10-14\n", "", "bad.md:8:5: `2016` has no `eol`"),
-        ("2025-10-14", "2025-02-30", "bad.md:10:10: `eol` of `2016` is no day: `2025-02-30`"),
-        ("2025-10-14", "soon", "bad.md:10:10: `eol` of `2016` is no day: `soon`"),
-        ("2025-10-14", "[2025-10-14]", "bad.md:10:10: `eol` of `2016` is no day: `a list`"),
+        ("2025-10-14", "2025-02-30", "bad.md:10:10: `eol` of `2016` is not a date: `2025-02-30`"),
+        ("2025-10-14", "soon", "bad.md:10:10: `eol` of `2016` is not a date: `soon`"),
+        ("2025-10-14", "[2025-10-14]", "bad.md:10:10: `eol` of `2016` is not a date: `a list`"),
         ('  - releaseCycle: "2016"\n    r', "  - r", "bad.md:8:5: a release has no `releaseCycle`"),
-        ('releaseCycle: "4.0"\n    eol: true', 'releaseCycle: "2016"\n    eol: 2026-01-01', "is the same release as one before it"),
-        ("2025-10-14", "false", "no release of this file has an end"),
+        ('releaseCycle: "4.0"\n    eol: true', 'releaseCycle: "2016"\n    eol: 2026-01-01', "duplicates an earlier release"),
+        ("2025-10-14", "false", "no release in this file has an end"),
         ("releases:", "cycles:", "there are no releases"),
     ],
 )
@@ -220,7 +220,7 @@ def test_a_real_file_of_a_product_that_no_field_names_is_refused(command, shared
     """A product is never taken for another."""
     run = command("policy", "import-dates", shared / "evidence" / "endoflife.date" / "products" / "ibm-db2.md", "-o", tmp_path / "x")
 
-    assert run.returncode == 1 and "our fields do not name the product `ibm-db2`" in run.stderr
+    assert run.returncode == 1 and "unknown product `ibm-db2`" in run.stderr
 
 
 ONE_RELEASE = {

@@ -20,7 +20,7 @@ SYSTEM, RELEASE = "nodes.os.release", "workload.release"
 
 
 def systems(*releases: str, unlisted=UNKNOWN):
-    """A pack with a table of the systems on which something is supported."""
+    """A pack with a table of the operating systems on which something is supported."""
     table = Matrix("systems", (SYSTEM,), tuple(Row(one, (Is(SYSTEM, (one,)),)) for one in releases), unlisted)
     return pack("vendor", (clause("on-system", requires=Every("nodes", InMatrix("systems"))),))._replace(matrices=(table,), id="own")
 

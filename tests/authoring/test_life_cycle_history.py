@@ -61,7 +61,7 @@ def test_an_end_is_known_from_the_oldest_commit_that_has_it(file, tmp_path):
     """Whatever file, key and release were called then; a day that no commit has is known from today, and every mutant is noticed."""
     told = import_dates([file], tmp_path / "pack", TODAY)
 
-    assert "oldest commit that has it: 2020-01-02 to 2023-04-05" in told
+    assert "oldest commit that contains it: 2020-01-02 to 2023-04-05" in told
     assert published(tmp_path / "pack") == {
         ("releases", "7"): "2020-01-02",
         ("releases", "8"): "2023-04-05",
@@ -80,7 +80,7 @@ def test_a_history_that_is_cut_off_is_said_to_be(file, tmp_path):
     """The days are those of the oldest commit that the clone has."""
     git(tmp_path, "clone", "-q", "--depth", "1", f"file://{file.parents[1]}", "shallow")
 
-    assert "may be late" in import_dates([tmp_path / "shallow" / "products" / "rhel.md"], tmp_path / "pack", TODAY)
+    assert "may be too late" in import_dates([tmp_path / "shallow" / "products" / "rhel.md"], tmp_path / "pack", TODAY)
     assert set(published(tmp_path / "pack").values()) == {"2023-04-05"}
 
 

@@ -113,19 +113,19 @@ def test_the_guide_followed_word_for_word_gives_a_pack_that_judges(run):
     [
         (("-o", "x"), b"\x7fELF\0\0\0", "is not text"),
         (("-o", "x"), b"%PDF-1.7 nothing else", "is not text"),
-        (("-o", "x"), b"---\n...\n\n", "holds no sentence"),
-        (("-o", "x"), b"", "holds no sentence"),
+        (("-o", "x"), b"---\n...\n\n", "contains no sentences"),
+        (("-o", "x"), b"", "contains no sentences"),
         (("-o", "x"), None, "cannot be read"),
-        ((), b"A sentence.", "no folder was named"),
-        (("-o", "there"), b"A sentence.", "`there` is there already"),
-        (("-o", "a b"), b"A sentence.", "is no name of a pack"),
-        (("-o", "x", "--id", "../up"), b"A sentence.", "is no document id"),
+        ((), b"A sentence.", "no output folder given"),
+        (("-o", "there"), b"A sentence.", "`there` already exists"),
+        (("-o", "a b"), b"A sentence.", "is not a valid pack name"),
+        (("-o", "x", "--id", "../up"), b"A sentence.", "is not a valid document id"),
         (("-o", "x", "--words", "many"), b"A sentence.", "is not a number of words"),
         (("-o", "x", "--published", "soon"), b"A sentence.", "`soon` is not a date"),
     ],
 )
 def test_what_cannot_be_started_is_one_sentence_and_nothing_is_written(run, tmp_path, arguments, content, part):
-    """Whatever is wrong with the text, the folder or an option is told in a sentence, and no file is there that was not before."""
+    """Whatever is wrong with the text, the folder or an option is told in one sentence, and no file is there that was not before."""
     Path("there").mkdir()
     Path("there/kept").write_text("kept")
     if content is not None:
@@ -155,7 +155,7 @@ def test_lint_tells_each_flaw_with_its_place_and_a_deployment_that_shows_it(run,
     line = 1 + (pack / "clauses" / "one.yaml").read_text().splitlines().index(more.rstrip())
 
     assert code == 1 and f"alpha-pack/clauses/one.yaml:{line}:5: error: `alpha.dead` applies to no deployment\nhint: " in said
-    assert "error: table `m`: row `two` lists nothing: row `up` rules out all of it" in said and "2 problems" in said
+    assert "error: table `m`: row `two` has no effect: row `up` rules out all of it" in said and "2 problems" in said
     assert [flaw["kind"] for flaw in flaws if flaw["severity"] == "error"] == ["table rows contradict", "dead clause"]
     assert (tmp_path / "flaw-1.yaml").read_text() == flaws[0]["witness"]["deployment_file"]
     assert run("check", "flaw-1.yaml", "--pack", pack, "--document", "ALPHA1", "--exit-zero")[0] == 0
@@ -175,12 +175,12 @@ def test_documents_that_contradict_are_shown_by_a_deployment(run, tmp_path):
     judged = run("check", "flaw-1.yaml", "--pack", pack, "--document", "ALPHA1", "--document", "ALPHA2")
 
     assert shallow[0] == 0, shallow[1]
-    assert code == 1 and "error: `alpha.own-service` and `alpha.other-service` apply to one deployment and cannot both hold" in said
+    assert code == 1 and "error: `alpha.own-service` and `alpha.other-service` apply to the same deployment and cannot both hold" in said
     assert judged[0] == 10 and "Alpha: limited support" in judged[1] and "alpha.other-service: limited support" in judged[1]
 
 
 def test_the_packs_that_ship_have_no_flaw(run):
-    """Lint of the packs that ship finds no error, and every note names what it is about; deep, of an issuer with few documents, too."""
+    """Lint of the built-in packs finds no error, and every note names what it is about; deep, of an issuer with few documents, too."""
     code, said, _ = run("policy", "lint", "--notes")
     deep = run("policy", "lint", "suse-sle-ha", "oracle-virtualisation", "--deep", "--as-of", "2026-11-25")
 
@@ -194,7 +194,7 @@ def test_a_release_without_a_way_out_is_told_with_the_clause_in_the_way(run):
     said = run("policy", "lint", "microsoft-lifecycle", "--deep", "--notes", "--as-of", "2026-11-25")[1]
     text = " ".join(said.split())
 
-    told = re.findall(r"no deployment with (.*?) reaches the best tier on 2026-11-25; in the way: (\S+)", text)
+    told = re.findall(r"no deployment with (.*?) reaches the best tier on 2026-11-25; blocked by: (\S+)", text)
 
     assert (
         "`workload.product` exchange-server, `workload.release` 2003, 2007, 2010, 2013, 2016, 2019",
@@ -236,8 +236,8 @@ def test_a_change_of_words_judges_nobody_otherwise(run):
     code, said, _ = run("policy", "diff", old, new, "--as-of", "2026-11-25")
 
     assert code == 0
-    assert "lets no deployment be judged otherwise by itself" in said
-    assert "no deployment is judged otherwise on 2026-11-25" in said and "all of them ended" in " ".join(said.split())
+    assert "changes no verdict by itself" in said
+    assert "no verdict changes on 2026-11-25" in said and "completed, covering every class of value" in " ".join(said.split())
 
 
 def test_the_table_of_packs_is_the_one_in_the_docs():

@@ -76,12 +76,12 @@ def test_what_is_written_is_read_again_and_judges_as_the_rows_say(life):
 @pytest.mark.parametrize(
     ("key", "value", "message"),
     [
-        ("$schema", SCHEMA.replace("v1.0", "v2.0"), "is another version of OpenEoX"),
+        ("$schema", SCHEMA.replace("v1.0", "v2.0"), "is not a supported version of OpenEoX"),
         ("end_of_life", "2024-06-29T23:59:59Z", "`end_of_security_support` is later than `end_of_life`"),
-        ("end_of_life", "2029-05-31", "`end_of_life` is no moment: `2029-05-31`"),
-        ("end_of_life", "2029-02-30T23:59:59Z", "`end_of_life` is no moment"),
+        ("end_of_life", "2029-05-31", "`end_of_life` is not a timestamp: `2029-05-31`"),
+        ("end_of_life", "2029-02-30T23:59:59Z", "`end_of_life` is not a timestamp"),
         ("end_of_life", None, "`end_of_life` is missing or empty"),
-        ("last_updated", "tba", "`last_updated` is no moment: `tba`"),
+        ("last_updated", "tba", "`last_updated` is not a timestamp: `tba`"),
         ("end_of_lief", "tba", "unknown key `end_of_lief`"),
     ],
 )
@@ -117,13 +117,13 @@ def test_a_document_whose_file_names_no_product_is_refused(stem):
     """The format names no product, so a file whose name does not is never taken for one."""
     life, problems = read(json.dumps(RIGHT), stem)
 
-    assert life is None and len(problems) == 1 and "names no product" in problems[0].message
+    assert life is None and len(problems) == 1 and "does not identify a product" in problems[0].message
 
 
 def test_a_pack_goes_out_and_comes_in_by_the_command(command, tmp_path):
-    """`export-dates` writes one document a release of a pack that ships, and `import-dates` makes of them a pack that judges."""
+    """`export-dates` writes with one document per release of a pack that ships, and `import-dates` makes of them a pack that judges."""
     written = command("policy", "export-dates", "red-hat-rhel-lifecycle", "--format", "openeox", "-o", tmp_path / "out")
-    assert written.returncode == 0 and "the format cannot say to whom" in written.stdout
+    assert written.returncode == 0 and "the format cannot say who gets it" in written.stdout
     documents = sorted((tmp_path / "out").iterdir())
     assert [path.name for path in documents] == [f"rhel@{release}.json" for release in (10, 5, 6, 7, 8, 9)]
     tables = next(one for one in shipped_packs() if one.id == "red-hat-rhel-lifecycle").matrices
@@ -150,6 +150,6 @@ def test_a_pack_goes_out_and_comes_in_by_the_command(command, tmp_path):
     )
 
     twice = command("policy", "import-dates", documents[3], documents[3], "-o", tmp_path / "twice")
-    assert twice.returncode == 1 and "two documents are of the release `7`" in twice.stderr and not (tmp_path / "twice").exists()
+    assert twice.returncode == 1 and "two documents describe the release `7`" in twice.stderr and not (tmp_path / "twice").exists()
     hand = command("policy", "export-dates", "microsoft-lifecycle", "-o", tmp_path / "none")
-    assert hand.returncode == 2 and "holds no life cycle that was imported" in hand.stderr
+    assert hand.returncode == 2 and "contains no imported life cycle" in hand.stderr

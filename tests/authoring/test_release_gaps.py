@@ -32,7 +32,7 @@ def test_a_release_in_support_that_no_clause_on_a_subject_names_is_a_note():
     (found,) = release_gaps([life_cycle(*RELEASES), policy("rhel-8", "rhel-9")])
 
     assert (found.severity, found.kind, found.clauses) == (NOTE, "release not covered", ("fencing",))
-    assert "says nothing of RHEL 10," in found.message
+    assert "covers RHEL 10," in found.message
 
 
 def test_nothing_is_said_where_all_are_named_or_a_release_has_no_life_cycle():

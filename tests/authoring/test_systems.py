@@ -49,7 +49,7 @@ VENDORS_SAY_YES = (
 
 @pytest.fixture(scope="module")
 def found():
-    """How the typical systems come out by the packs that ship."""
+    """How the typical systems come out by the built-in packs."""
     return {one.system: one for one in typical_systems((), CACHE)}
 
 
@@ -94,7 +94,7 @@ def test_only_a_system_that_nothing_covers_and_nobody_looked_into_is_a_failure(f
     monkeypatch.setattr(keeping, "typical_systems", lambda *_: [changed])
     text, whole = keeping.systems_coverage((), "text", 200)
 
-    assert (whole, "nobody has looked" not in text) == (well, well)
+    assert (whole, "no recorded search" not in text) == (well, well)
 
 
 def test_every_mistake_in_a_list_of_systems_is_told_at_once():

@@ -69,7 +69,7 @@ def test_a_newer_pack_counts_as_soon_as_it_was_brought(release, told, tmp_path, 
     assert "2032" in end_of_rhel_9(told)
 
     code, text = told("policy", "update", source)
-    assert code == 0 and f"{NAME}: revision {revision_of(SHIPPED / NAME)}, now {NEWER}" in text and "1 pack left" in text
+    assert code == 0 and f"{NAME}: revision {revision_of(SHIPPED / NAME)}, now {NEWER}" in text and "1 pack skipped" in text
     assert "2033" in end_of_rhel_9(told)
     assert f"brought up to date to {NEWER}" in told("doctor")[1]
     assert told("policy", "update", "--undo")[0] == 0
@@ -82,7 +82,7 @@ def test_a_pack_that_this_version_does_not_understand_is_refused_and_nothing_cha
     change(release / "supportable" / "packs" / OTHER, "nodes.os.service_pack", "nodes.os.moon_phase")
     code, text = told("policy", "update", release)
 
-    assert code == 1 and f"this version of supportable does not understand the pack `{OTHER}`" in text
+    assert code == 1 and f"this version of supportable cannot load the pack `{OTHER}`" in text
     assert "moon_phase" in text and "install a newer version" in text and len(text.splitlines()) == 2
     assert not (tmp_path / "updates").exists()
 
@@ -91,7 +91,7 @@ def test_a_pack_with_a_stale_example_is_refused_as_that(release, tmp_path):
     """It was understood, so no newer program is advised."""
     table = release / "supportable" / "packs" / NAME / "matrices" / "rhel.yaml"
     table.write_text(table.read_text().replace("2033-05-31", "2034-05-31"))
-    with pytest.raises(SupportableError, match="does not agree with its own examples") as raised:
+    with pytest.raises(SupportableError, match="fails its own examples") as raised:
         update_packs(release, tmp_path / "updates", today=NEWER[:10])
 
     assert "newer version" not in raised.value.hint and not (tmp_path / "updates").exists()
@@ -104,7 +104,7 @@ def test_an_older_program_says_that_a_pack_is_newer_than_itself(release, command
     (tmp_path / "cluster.yaml").write_text("cluster: Pacemaker\nos: RHEL 9\nnodes: [A, B]\n")
     run = command("check", tmp_path / "cluster.yaml", "--pack", folder)
 
-    assert run.returncode == 1 and f"does not understand the pack `{NAME}` of {NEWER}" in run.stderr.splitlines()[1]
+    assert run.returncode == 1 and f"cannot load revision {NEWER} of the pack `{NAME}`" in run.stderr.splitlines()[1]
 
 
 def test_a_program_that_was_upgraded_uses_its_own_newer_packs(release):

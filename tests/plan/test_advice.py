@@ -197,14 +197,14 @@ def test_what_follows_from_a_known_fact_is_not_supposed_away(advised, fault):
 def test_what_fails_today_does_not_wait_for_a_migration_that_has_time(advised):
     """The validation is due now, the release that is still in support by its last day."""
     now, later = advised("{product: SQL Server 2017, topology: FCI}", "Windows Server 2019", cluster="WSFC, validation: failed").phases
-    assert [step.title for step in now.steps] == ["Run a complete validation and get it to pass"]
+    assert [step.title for step in now.steps] == ["Run a full cluster validation and fix any failures"]
     assert later.title.startswith("By 12 October 2027")
 
 
 def test_nobody_migrates_onto_a_system_that_ends_within_a_year(advised):
     """Product and system are replaced in one move, and each has its offer with what it covers."""
     said = advised("{product: SQL Server 2016 SP3, topology: FCI}", "Windows Server 2016")
-    assert titles(said) == [["Build a new cluster on Windows Server 2025, in place of a and b", "Move over to SQL Server 2022"]]
+    assert titles(said) == [["Build a new cluster on Windows Server 2025 to replace a and b", "Migrate to SQL Server 2022"]]
     for offer, product in zip(said.offers, ("SQL Server 2016", "Windows Server 2016"), strict=True):
         assert f"for {product}" in offer and "security updates" in offer and " until " in offer
 
@@ -232,14 +232,14 @@ def test_an_update_that_does_for_the_time_being_is_named_beside_the_migration(ad
 def test_fencing_is_switched_on_only_when_each_node_has_its_device(advised):
     """Fencing without a device would stop the cluster's services."""
     (steps,) = titles(advised("SQL Server 2022", "RHEL 9.9", cluster="pacemaker, fencing_enabled: false, fencing_devices: 1"))
-    assert len(steps) == 2 and steps[-1] == "Switch fencing on"
+    assert len(steps) == 2 and steps[-1] == "Enable fencing"
 
 
 def test_a_node_of_which_nothing_is_known_is_replaced_with_the_others(tmp_path):
     """No plan hopes that it has the new release already."""
     (tmp_path / "one.yaml").write_text("workload: other\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 8.10}, {name: b}]\n")
     (phase,) = said_of(planning("", DAY).plan(read_evidence([tmp_path / "one.yaml"]).deployment)).phases
-    assert phase.title.startswith("By 31 May 2029") and "in place of a and b" in phase.steps[0].title
+    assert phase.title.startswith("By 31 May 2029") and "to replace a and b" in phase.steps[0].title
 
 
 def said_for(folder, facts: str):
@@ -253,7 +253,7 @@ def test_a_single_machine_is_not_replaced_by_a_cluster(tmp_path):
     """No step speaks of a cluster or of nodes."""
     said = said_for(tmp_path, "workload: SQL Server 2014\nnodes: [{name: a, os: Windows Server 2012 R2}]\n")
     steps = [step for phase in said.phases for step in phase.steps]
-    assert steps[0].title == "Build a new machine on Windows Server 2025, in place of a"
+    assert steps[0].title == "Build a new machine on Windows Server 2025 to replace a"
     assert not any(word in step.title + step.how + step.takes for step in steps for word in ("cluster", "node"))
 
 

@@ -13,48 +13,48 @@ NOW, NO_DOCUMENT = None, "No public vendor document"
 
 CHECKED = {
     "exchange-2016": [
-        (NOW, "Build a new cluster on Windows Server 2025, in place of ex1 and ex2", "Credential Guard off"),
-        (NOW, "Move over to Exchange Server SE", "move the mailboxes"),
+        (NOW, "Build a new cluster on Windows Server 2025 to replace ex1 and ex2", "Credential Guard off"),
+        (NOW, "Migrate to Exchange Server SE", "move the mailboxes"),
     ],
     "exchange-2019": [
         (NOW, "Update to Exchange Server 2019 CU15", "only over CU14 or CU15"),
         (NOW, "Upgrade to Exchange Server SE in place", "installs over CU15"),
     ],
     "file-server-2012-r2": [
-        (NOW, "Build a new cluster on Windows Server 2025, in place of fs1 and fs2, and move over", "one release at a time"),
+        (NOW, "Build a new cluster on Windows Server 2025 to replace fs1 and fs2, and migrate", "one release at a time"),
         ("or", "Upgrade fs1 and fs2 to Windows Server 2016", "within four weeks"),
         ("or", "Upgrade fs1 and fs2 to Windows Server 2019", "As in step a"),
     ],
     "hyper-v-2016-s2d": [
-        ("2027-01-12", "Build a new cluster on Windows Server 2025, in place of hv1, hv2, hv3 and hv4, and move over", "all their disks"),
+        ("2027-01-12", "Build a new cluster on Windows Server 2025 to replace hv1, hv2, hv3 and hv4, and migrate", "all their disks"),
         ("or", "Upgrade hv1, hv2, hv3 and hv4 to Windows Server 2019", "firmware", "maintenance mode", "repair jobs", "Update-StoragePool"),
     ],
     "mariadb-10.5-galera": [
         (NOW, "Upgrade to MariaDB 10.6", "gcache", "One node at a time"),
         (NOW, "Upgrade to MariaDB 10.11", "As in step 1"),
         ("2028-02-16", "Upgrade to MariaDB 11.4", "As in step 1"),
-        ("2029-05-29", "Set db1, db2 and db3 up anew with RHEL 10", NO_DOCUMENT),
+        ("2029-05-29", "Reinstall db1, db2 and db3 with RHEL 10", NO_DOCUMENT),
     ],
     "oracle-12.2-rac": [
         (NOW, "Upgrade to Oracle Database 19c", "Only 19c and 21c", "Grid Infrastructure first"),
-        (NOW, "Build a new cluster on Oracle Linux 9, in place of rac1 and rac2"),
-        (NOW, "Move over to Oracle Database 26ai", "pluggable database"),
+        (NOW, "Build a new cluster on Oracle Linux 9 to replace rac1 and rac2"),
+        (NOW, "Migrate to Oracle Database 26ai", "pluggable database"),
     ],
     "postgresql-13-patroni": [
-        (NOW, "Build a new cluster on Ubuntu 26.04, in place of pg1, pg2 and pg3"),
-        (NOW, "Move over to PostgreSQL 18", "logical replication"),
+        (NOW, "Build a new cluster on Ubuntu 26.04 to replace pg1, pg2 and pg3"),
+        (NOW, "Migrate to PostgreSQL 18", "logical replication"),
     ],
     "proxmox-7": [
         (NOW, "Upgrade the hosts to Proxmox VE 8", "none for a jump", "pve7to8", "no quorum"),
         (NOW, "Upgrade the hosts to Proxmox VE 9", "8.4", "pve8to9"),
     ],
-    "rhel-7": [(NOW, "Build a new cluster on RHEL 10, in place of n1 and n2, and move over", "no upgrade of cluster members")],
+    "rhel-7": [(NOW, "Build a new cluster on RHEL 10 to replace n1 and n2, and migrate", "no upgrade of cluster members")],
     "rhel-8-no-fencing": [
         (NOW, "Set up fencing devices that reach every node", "pcs stonith create"),
-        (NOW, "Switch fencing on", "stonith-enabled=true"),
+        (NOW, "Enable fencing", "stonith-enabled=true"),
         (NOW, "Update w1 and w2 to RHEL 8.10", "stop the cluster software"),
         ("2027-10-11", "Upgrade the hosts to vSphere 9.1", "vCenter, the hosts"),
-        ("2028-08-12", "Build a new cluster on RHEL 10, in place of w1 and w2, and move over"),
+        ("2028-08-12", "Build a new cluster on RHEL 10 to replace w1 and w2, and migrate"),
     ],
     "sles-12-hana": [
         (NOW, "Upgrade h1 and h2 to SLES 15 SP6", "whole cluster is stopped", "SAP Note 2235581", NO_DOCUMENT),
@@ -66,12 +66,12 @@ CHECKED = {
         (NOW, "Update nfs1 and nfs2 to SLES 15 SP7", "As in step 1"),
     ],
     "sql-2016-fci": [
-        (NOW, "Build a new cluster on Windows Server 2025, in place of sql1 and sql2"),
-        (NOW, "Move over to SQL Server 2022", "Restore or attach"),
+        (NOW, "Build a new cluster on Windows Server 2025 to replace sql1 and sql2"),
+        (NOW, "Migrate to SQL Server 2022", "Restore or attach"),
     ],
     "sql-2017-on-linux": [
-        ("2027-10-12", "Build a new cluster on RHEL 10, in place of sql1, sql2 and sql3"),
-        ("2027-10-12", "Move over to SQL Server 2025", "restore"),
+        ("2027-10-12", "Build a new cluster on RHEL 10 to replace sql1, sql2 and sql3"),
+        ("2027-10-12", "Migrate to SQL Server 2025", "restore"),
     ],
     "sql-2019-on-vsphere-7": [
         (NOW, "Upgrade the hosts to vSphere 8.0", "vCenter first", NO_DOCUMENT),
@@ -106,8 +106,8 @@ def test_the_steps_are_those_that_were_checked(command, name):
 @pytest.mark.parametrize(
     ("name", "want", "title"),
     [
-        ("sql-2016-fci", "workload.release=2025", "Move over to SQL Server 2025"),
-        ("sql-2016-fci", "workload.release=SQL Server 2025", "Move over to SQL Server 2025"),
+        ("sql-2016-fci", "workload.release=2025", "Migrate to SQL Server 2025"),
+        ("sql-2016-fci", "workload.release=SQL Server 2025", "Migrate to SQL Server 2025"),
         ("sql-2022-on-vsphere-6.7", "nodes.hypervisor_version=9", "Upgrade the hosts to vSphere 9.0"),
         ("hyper-v-2016-s2d", "nodes.os.release=2019", "Upgrade hv1, hv2, hv3 and hv4 to Windows Server 2019"),
     ],

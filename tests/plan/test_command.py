@@ -59,19 +59,19 @@ def test_a_goal_that_is_met_is_one_sentence_and_no_step(capsys):
     code, out, _ = asked(capsys, evidence, "--issuer", "suse", *days, "--until", "2025-12-31")
 
     assert code == 0
-    assert "Nothing is to be changed until 31 December 2025, when SLES 15 SP6 leaves support." in " ".join(out.split())
+    assert "No change is needed until 31 December 2025, when SLES 15 SP6 leaves support." in " ".join(out.split())
     assert "1. " not in out
 
 
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (["--keep", "cluster.service", "--allow", "cluster.service=mscs"], "`cluster.service` is both kept and to change"),
+        (["--keep", "cluster.service", "--allow", "cluster.service=mscs"], "`cluster.service` is given to both `--keep` and `--allow`"),
         (["--keep", "cluster.servise"], "unknown field `cluster.servise`"),
         (["--allow", "cluster.service=msc"], "`msc` is not a value of `cluster.service`"),
-        (["--allow", "cluster.service"], "`--allow cluster.service` names no value"),
-        (["--issuer", "redhat"], "`redhat` is not an issuer"),
-        (["--to", "unsupported"], "`unsupported` is not a level to plan for"),
+        (["--allow", "cluster.service"], "`--allow cluster.service` has no value"),
+        (["--issuer", "redhat"], "`redhat` is not a vendor"),
+        (["--to", "unsupported"], "`unsupported` is not a target level"),
         (["--cost", "nowhere.yaml"], "`nowhere.yaml` cannot be read"),
     ],
 )
@@ -110,7 +110,7 @@ def test_a_contradiction_in_the_evidence_stops_the_plan(capsys, tmp_path):
     checked = Advisor().check(read_evidence(sorted(tmp_path.glob("?.yaml"))), as_of=DATES[1], known=DATES[3]).answer
 
     assert (code, out.split()) == (1, checked.headline.split())
-    assert "no plan is made on a contradiction: `cluster.fencing_enabled`" in complaint
+    assert "cannot plan because of a contradiction: `cluster.fencing_enabled`" in complaint
     assert "0.yaml" in complaint and "1.yaml" in complaint
 
 
@@ -121,7 +121,7 @@ def test_two_lists_of_nodes_that_differ_stop_the_plan(capsys, tmp_path):
     code, out, complaint = asked(capsys, tmp_path / "0.yaml", tmp_path / "1.yaml", *DATES, "--format", "json")
 
     assert (code, out) == (1, "")
-    assert complaint.index("Which operating system") < complaint.index("no plan is made on a contradiction: `nodes`")
+    assert complaint.index("Which operating system") < complaint.index("cannot plan because of a contradiction: `nodes`")
 
 
 def test_what_the_days_leave_open_is_asked_and_no_contradiction(capsys):
@@ -144,7 +144,7 @@ def test_where_no_document_says_anything_nothing_is_planned(capsys, tmp_path, wi
     code, out, _ = asked(capsys, bundle, *DATES, *wish)
 
     assert code == 3
-    assert "No document says anything about this deployment" in out
+    assert "No document applies to this deployment" in out
     assert "1. " not in out
 
 
@@ -157,7 +157,7 @@ def test_where_nobody_knows_the_system_that_is_found_out_first(capsys, tmp_path)
     code, out, _ = asked(capsys, tmp_path, *DATES)
 
     assert code == 11
-    assert "Answer them, and plan again" in out and "Which operating system do the nodes run?" in out
+    assert "Answer them and plan again" in out and "Which operating system do the nodes run?" in out
     assert "1. " not in out and "Then:" not in out
 
     told = "nodes: [{name: a, os: {release: rhel-9}}, {name: b, os: {release: rhel-9}}]\n"
@@ -182,8 +182,8 @@ def test_no_plan_leads_to_what_is_released_later(capsys):
     before = asked(capsys, story, *wish, "--as-of", "2009-11-08")
     after = asked(capsys, story, *wish, "--as-of", "2009-11-09")
 
-    assert before[0] == 10 and "Exchange Server 2010 comes on 9 November 2009." in before[1]
-    assert after[0] == 0 and "Move over to Exchange Server 2010" in after[1]
+    assert before[0] == 10 and "Exchange Server 2010 is not released until 9 November 2009." in before[1]
+    assert after[0] == 0 and "Migrate to Exchange Server 2010" in after[1]
 
 
 def test_what_the_user_allows_is_the_reason_where_it_leaves_no_other_value(capsys):
@@ -192,7 +192,7 @@ def test_what_the_user_allows_is_the_reason_where_it_leaves_no_other_value(capsy
     wish = ("--want", "workload.release=2007", "--allow", "workload.release=2003", "--as-of", "2009-11-08", "--known", "2026-11-25")
     code, out, _ = asked(capsys, story, *wish)
 
-    assert code == 10 and "You allow no other value of `workload.release`." in " ".join(out.split())
+    assert code == 10 and "You specified `--allow` for `workload.release`." in " ".join(out.split())
     assert " comes on " not in out
 
 
@@ -224,8 +224,8 @@ def test_no_way_names_the_clause_and_what_holds_the_fact(capsys):
     code, out, _ = asked(capsys, FENCING, *DATES, "--issuer", "red-hat", "--keep", "cluster.fencing_enabled", "--full")
 
     assert code == 10
-    assert "No change that can be planned here leads to full support by Red Hat" in " ".join(out.split())
-    assert "You keep `cluster.fencing_enabled`." in out
+    assert "None of the changes that can be planned leads to full support by Red Hat" in " ".join(out.split())
+    assert "You specified `--keep` for `cluster.fencing_enabled`." in out
     assert "article-2881341.fencing-enabled" in out
     assert "cluster.fencing_enabled is false: you keep it" in out
 
@@ -269,7 +269,7 @@ def test_a_plan_applied_to_the_file_leads_to_the_level(capsys, tmp_path):
     assert first == 0 and "+  {service: pacemaker, fencing_enabled: true" in told
     assert "nothing was written" in told and "fencing_enabled: false" in unchanged
     assert "fencing_enabled: true" in bundle.read_text() and "# off since the storage moved" in bundle.read_text()
-    assert "Nothing is to be changed" in again
+    assert "No change is needed" in again
 
 
 def test_a_file_in_peoples_words_is_changed_where_the_plan_is_about_it(capsys, tmp_path):
@@ -287,7 +287,7 @@ def test_a_file_in_peoples_words_is_changed_where_the_plan_is_about_it(capsys, t
     assert "workload: File server   # since 2019\ncluster: {service: WSFC}\n" in new
     assert "{name: a, os: {release: windows-server-2025, edition: standard}, hypervisor: Hyper-V}" in new
     assert "os: {release: windows-server-2025, edition: standard}   # the older one" in new
-    assert "Nothing is to be changed until 14 November 2034" in asked(capsys, bundle, *DATES)[1]
+    assert "No change is needed until 14 November 2034" in asked(capsys, bundle, *DATES)[1]
 
 
 def test_a_plan_for_more_nodes_than_were_named_is_written_where_it_can_be(capsys, tmp_path):

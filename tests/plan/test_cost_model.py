@@ -15,22 +15,22 @@ EVIDENCE = Path(__file__).parents[1] / "scenarios" / "rhel-two-nodes-without-fen
 @pytest.mark.parametrize(
     ("text", "complaint"),
     [
-        ("rules:\n  a: {if: {in_matrix: x}, then: {cluster.service: mscs}, why: y}", "cost.yaml:3:6: the rule `a` asks a table"),
+        ("rules:\n  a: {if: {in_matrix: x}, then: {cluster.service: mscs}, why: y}", "cost.yaml:3:6: the rule `a` refers to a table"),
         (
             "fields:\n  workload.build: {work: update, resets: [workload.build]}",
-            "cost.yaml:3:3: what the work on `workload.build` sets anew",
+            "cost.yaml:3:3: the `resets` of `workload.build` form a cycle",
         ),
         (
             "fields:\n  workload.build: {work: update, resets: [workload.service_pack]}",
-            "cost.yaml:3:3: what the work on `workload.build` sets anew leads back to it",
+            "cost.yaml:3:3: the `resets` of `workload.build` form a cycle",
         ),
         ("first: [workload.prodct]", "cost.yaml:2:9: unknown field `workload.prodct`"),
         ("usual:\n  cluster.transport: udpx", "cost.yaml:3:22: "),
-        ("usual:\n  cluster.transport: {is: udp}", "cost.yaml:3:22: what is usual for `cluster.transport` is a value or a list of values"),
-        ("released: {2019: soon}", "cost.yaml:2:18: `2019` has no day"),
+        ("usual:\n  cluster.transport: {is: udp}", "cost.yaml:3:22: `usual` for `cluster.transport` must be a value or a list of values"),
+        ("released: {2019: soon}", "cost.yaml:2:18: `2019` has no valid date"),
         ("released: {2018: 2018-01-01}", "cost.yaml:2:12: unknown release `2018`"),
         ("rules:\n  a: {if: {}, then: {}, why: y, before: soon}", "cost.yaml:3:"),
-        ("released: 2018-01-01", "cost.yaml:2:11: `released` is a mapping"),
+        ("released: 2018-01-01", "cost.yaml:2:11: `released` must be a mapping"),
     ],
     ids=["table", "itself", "circle", "first", "usual-value", "usual-mapping", "day", "release", "before", "days"],
 )

@@ -126,7 +126,7 @@ def real(evidence: Path) -> Iterator[Case]:
 
 @pytest.fixture(scope="module", params=["written", "real"])
 def cases(request) -> list[Case]:
-    """The plans of the systems that were written here, or of the real evidence."""
+    """The plans of the operating systems that were written here, or of the real evidence."""
     return list(written() if request.param == "written" else real(request.getfixturevalue("shared") / "evidence"))
 
 

@@ -129,7 +129,7 @@ def test_every_step_and_clause_stands_in_every_format(name, form):
     """Each step of the plan and of the path, each clause that asks for one, stands in the way or cannot be met, is told in each format."""
     seen = read_back(rendered(name, form), form).replace("`", "").lower()
     page, path = page_of(planned(name)), planned(name).path
-    told = [page.answer, page.core_said, *(fact for one in page.core for fact in one.facts), *(one.ground.clause for one in page.core)]
+    told = [page.answer, page.core_reason, *(fact for one in page.core for fact in one.facts), *(one.ground.clause for one in page.core)]
     assert bool(page.first) is (name == "what-runs")
     assert bool(page.minding) is (name not in ("no-way", "what-runs"))
     told += [one.clause for one in page.minding]
@@ -352,7 +352,7 @@ def test_ranges_name_exactly_the_numbers(numbers):
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (["--out-at-once", "2"], "`--out-at-once` is for a path"),
+        (["--out-at-once", "2"], "`--out-at-once` requires `--path`"),
         (["--path", "--out-at-once", "0"], "`0` is not a number of nodes"),
         (["--path", "--out-at-once", "two"], "`two` is not a number of nodes"),
         (["--format", "mermaids"], "`mermaids` is not a format"),
@@ -383,7 +383,7 @@ def test_files_are_written_by_their_endings(capsys, monkeypatch, tmp_path):
         DAY,
     ]
     assert main(["plan", *arguments, *(word for one in files for word in ("-o", one))]) == 0
-    assert "In which order on the cluster" in capsys.readouterr().out
+    assert "Rollout order" in capsys.readouterr().out
     begin = {one: (tmp_path / one).read_text().split()[0] for one in files}
     assert begin == {
         "a.txt": "warehouse-db",

@@ -1,4 +1,4 @@
-"""Paths of real stories, by the packs that ship: the target is what the planner chooses, the order is read against the documents."""
+"""Paths of real stories, by the built-in packs: the target is what the planner chooses, the order is read against the documents."""
 
 from __future__ import annotations
 

@@ -218,7 +218,7 @@ VALIDATED = Every("changes", Any((Not(Is("changes.change", ("kernel-drivers-chan
 
 
 def test_a_change_that_must_be_validated_is_followed_by_a_run_before_the_deployment_is_at_the_level_again():
-    """After each node the deployment is below the level until the run that the clause asks for, and the change stands in the deployment."""
+    """After each node the support level is below the level until the run that the clause asks for, and the change stands in the deployment."""
     recorded = Move("nodes.os.release", "hard", records="kernel-drivers-changed")
     moves = {**MODEL.moves, RUN: Move(RUN, "run", to=("full-run",)), "nodes.os.release": recorded}
     space = SearchSpace(_ground(VALIDATED), _dag([OLD] * 3), MODEL._replace(moves=moves))
@@ -284,7 +284,7 @@ def test_a_model_says_where_a_key_about_paths_is_wrong():
     parse_changing(tree, EMPTY, problems)
 
     assert sorted((one.place.line, one.message) for one in problems) == [
-        (3, "`takes_node_out` is true or false"),
+        (3, "`takes_node_out` must be true or false"),
         (5, "unknown change `kernel-driver-changed`"),
         (6, "unknown field `nodes.os.relase`"),
     ]

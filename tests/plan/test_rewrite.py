@@ -368,7 +368,7 @@ def test_a_group_that_was_none_is_written_out():
     old = observations("cluster.witness: none")
     assert plain(observations(new)) == plain(changed(old, [Change("cluster.witness.os.release", None, "windows-server-2016")]))
     assert new.startswith("cluster.witness:  # c\n")
-    with pytest.raises(DeploymentFileError, match=r"none` of `workload.service_pack` means 0"):
+    with pytest.raises(DeploymentFileError, match=r"none` for `workload.service_pack` means 0"):
         rewritten("workload: none", "d.yaml", [Change("workload.product", None, "exchange-server")])
     counted = [Change(f"cluster.{one}", None, 0) for one in ("quorum_devices", "sbd_devices")]
     also = [Change("cluster.service", None, "mscs"), *counted]
@@ -390,19 +390,19 @@ def test_json_stays_json_with_its_indentation():
 @pytest.mark.parametrize(
     ("text", "change", "told"),
     [
-        ("[a", Change("cluster.service", None, "mscs"), "d.yaml:2:1: not readable as YAML or JSON"),
+        ("[a", Change("cluster.service", None, "mscs"), "d.yaml:2:1: invalid YAML or JSON"),
         ("", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("a: b", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("- a", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("cluster: {service: mscs, service: mscs}", Change("cluster.version", None, "5.2"), "d.yaml:1:26: key `service` is written twice"),
-        ("cluster: {service: mscs}\ncluster.service: x", Change("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is said"),
+        ("cluster: {service: mscs}\ncluster.service: x", Change("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is set twice"),
         ("cluster: {service: [mscs]}", Change("cluster.service", None, ABSENT), "d.yaml:1:20: `cluster.service` takes one value"),
         ("nodes: [{name: A}]", Change("nodes.virtual", "B", True), "d.yaml:1:8: `B` is not in `nodes`"),
         ("deployment: a", Change("nodes.virtual", "B", True), "d.yaml: `B` is not in `nodes`"),
         ("nodes: [{name: A}]", Change("nodes", "B", REMOVED), "d.yaml:1:8: `B` is not in `nodes`"),
-        ("nodes: [{name: A}]", Change("nodes", "a.b", ADDED), "d.yaml:1:9: `A` is in `nodes` already"),
+        ("nodes: [{name: A}]", Change("nodes", "a.b", ADDED), "d.yaml:1:9: `A` already exists in `nodes`"),
         ("nodes: [{name: A.x}, {name: A.y}]", Change("nodes.virtual", "A", True), "d.yaml:1:22: `A.x` and `A.y` in `nodes` are"),
-        ("nodes: some", Change("nodes.virtual", "A", True), "d.yaml:1:8: `nodes` is a list"),
+        ("nodes: some", Change("nodes.virtual", "A", True), "d.yaml:1:8: `nodes` must be a list"),
         ("? cluster\n: service: mscs\n? hardware\n", Change("hardware.catalog_listing", None, ABSENT), "d.yaml: the changes cannot"),
     ],
 )  # fmt: skip
@@ -421,7 +421,7 @@ def test_a_file_that_cannot_be_rewritten_is_told_with_its_place(text, change, to
         ([Change("cluster.servise", None, "mscs")], "`cluster.servise` is not a field\nhint: did you mean `cluster.service`?"),
         ([Change("nodes", "A", "B")], "`nodes` of `A` is a list, not a field"),
         ([Change("cluster", "A", REMOVED)], "`cluster` is not a listing"),
-        ([Change("nodes", None, ADDED)], "an item of `nodes` has a name"),
+        ([Change("nodes", None, ADDED)], "an item of `nodes` needs a name"),
         ([Change("nodes.virtual", None, True)], "`nodes.virtual` belongs to each of the nodes"),
         ([Change("cluster.service", "A", "mscs")], "`cluster.service` of `A` belongs to the whole deployment"),
         ([Change("cluster.service", None, "mcsc")], "`cluster.service` cannot be `mcsc` in a deployment file"),
@@ -429,7 +429,7 @@ def test_a_file_that_cannot_be_rewritten_is_told_with_its_place(text, change, to
         ([Change("nodes.hba", "A", "none")], "`nodes.hba` of `A` cannot be `none` in a deployment file"),
         ([Change("workload.service_pack", None, ABSENT)], "`workload.service_pack` cannot be `none` in a deployment file"),
         ([Change("nodes.virtual", "A", True), Change("nodes.virtual", "a.b", False)], "`nodes.virtual` of `a.b` is changed twice"),
-        ([Change("nodes", "A", REMOVED), Change("nodes.virtual", "A", False)], "`nodes.virtual` of `A` is changed, and `A` removed"),
+        ([Change("nodes", "A", REMOVED), Change("nodes.virtual", "A", False)], "`nodes.virtual` of `A` is changed, but `A` is removed"),
     ],
 )
 def test_changes_that_no_file_could_say_are_refused(changes, told):
@@ -485,7 +485,7 @@ def test_a_file_that_somebody_changed_meanwhile_is_not_written(file):
     """What another wrote between reading and writing stays, and one sentence says so."""
     made = rewrite(file, CHANGE)
     file.write_text("deployment: other\n")
-    with pytest.raises(SupportableError, match="was changed since it was read"):
+    with pytest.raises(SupportableError, match="has changed since it was read"):
         save(made)
 
     assert file.read_text() == "deployment: other\n"

@@ -23,7 +23,7 @@ SEEDS = range(300)
 
 
 def resetters(space, slot):
-    """The slots whose own work sets this one anew, by the words of the model."""
+    """The slots whose own work sets this one anew, by the words of the cost model."""
     field, owner = slot
     if field in LISTINGS or field in space.keep:
         return []

@@ -48,7 +48,7 @@ def question(cache: Path | None, *packs: Path) -> Question:
 
 @pytest.fixture(scope="module")
 def cache(tmp_path_factory) -> Path:
-    """A cache with the packs that ship."""
+    """A cache with the built-in packs."""
     folder = tmp_path_factory.mktemp("cache")
     compiled_packs(question(folder))
     return folder

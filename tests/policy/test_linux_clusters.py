@@ -35,7 +35,7 @@ NODE = {
 
 
 def verdict(release: str, nodes: int = 2, node: dict[str, str] | None = None, **cluster: str) -> Verdict:
-    """Return what the vendor of the system says of an ordinary cluster with these facts changed."""
+    """Return what the vendor of the operating system says of an ordinary cluster with these facts changed."""
     system = f"os: {{release: {release}, architecture: x64, {(RHEL | SLES)[release]}}}"
     machine = ", ".join([system, *(f"{name}: {value}" for name, value in (NODE | (node or {})).items())])
     whole = ", ".join(f"{name}: {value}" for name, value in (CLUSTER | cluster).items())

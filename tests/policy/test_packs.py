@@ -22,7 +22,7 @@ CLAUSES = [(pack, clause) for pack in PACKS for clause in pack.clauses]
 def test_every_example_comes_out_as_it_says_and_every_mutant_is_noticed(pack):
     """Each example holds, fails, is unknown or does not apply as written; a clause with one thing wrong fails an example."""
     run = run_examples(pack, mutate=True)
-    print(f"{pack.id}: {run.caught} of {run.caught + len(run.survivors)} mutants noticed")
+    print(f"{pack.id}: {run.caught} of {run.caught + len(run.survivors)} mutants detected")
 
     assert run.caught > 0 if any(one.kind == "requirement" for one in pack.clauses) else run.caught == 0 or pack.topic_rules
     assert run.problems == []

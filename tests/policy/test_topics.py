@@ -85,7 +85,7 @@ def test_check_library_timeline_and_plan_give_one_status(run):
         status, plan = CLUSTERS[name][2], run("plan", f"{name}.yaml")
 
         assert f"(now): {status.replace('-', ' ')}" in run("timeline", f"{name}.yaml", "--from", DAY), name
-        assert ("Nothing is to be changed" in plan, "  1. " in plan) == (status == "supported", status != "supported"), name
+        assert ("No change is needed" in plan, "  1. " in plan) == (status == "supported", status != "supported"), name
     valid["plan"].validate(json.loads(run("plan", "many.yaml", "--format", "json")))
 
 
@@ -162,7 +162,7 @@ def test_a_clause_about_a_topic_can_be_waived(run):
 
     assert clause in run("explain", "--why-not", "full", "forbidden.yaml") and digest in run("waiver", "request", clause, "forbidden.yaml")
     assert checked(run, "forbidden.yaml", "waivers.yaml")["answer"]["status"] == "supported"
-    assert "Nothing is to be changed" in run("plan", "forbidden.yaml", "waivers.yaml")
+    assert "No change is needed" in run("plan", "forbidden.yaml", "waivers.yaml")
     assert "(now): supported" in run("timeline", "forbidden.yaml", "waivers.yaml", "--from", DAY)
 
 
@@ -170,7 +170,7 @@ def test_a_plan_gives_a_topic_up_or_meets_its_condition(run):
     """What it writes into the file is supported."""
     assert "Stop using Live Partition Mobility" in run("plan", "condition-failed.yaml")
     assert "AIX 7.3" in run("plan", "condition-failed.yaml", "--keep", f"uses.{LPM}").partition("  1. ")[2].partition("\n")[0]
-    assert f"You keep `uses.{WPAR}`" in run("plan", "forbidden.yaml", "--keep", f"uses.{WPAR}")
+    assert f"You specified `--keep` for `uses.{WPAR}`" in run("plan", "forbidden.yaml", "--keep", f"uses.{WPAR}")
     for name, uses in (("forbidden", "none"), ("many", [{GROUPS: 64}])):
         run("plan", f"{name}.yaml", "--apply-to", f"{name}.yaml", "--yes")
 
@@ -271,7 +271,7 @@ def test_lint_and_mutate_see_topic_rules(run, changed):
     ):
         assert said in run("policy", "lint", changed(file, old, new), "--format", "json", pack=None)
     assert "not noticed" not in run("policy", "mutate", POWERHA, pack=None)
-    assert f"not noticed: requires: uses.{GROUPS} at_most 65" in run("policy", "mutate", changed(rules, ": 65}", ": 99}"), pack=None)
+    assert f"not detected: requires: uses.{GROUPS} at_most 65" in run("policy", "mutate", changed(rules, ": 65}", ": 99}"), pack=None)
 
 
 def test_a_scope_that_no_requirement_tests_is_mutated_once(run, changed):
@@ -281,7 +281,7 @@ def test_a_scope_that_no_requirement_tests_is_mutated_once(run, changed):
     head, _, tail = rules.read_text().rpartition("{cluster: {service: powerha}}")
     rules.write_text(f"{head}{{cluster: {{service: powerha}}, workload: {{product: other}}}}{tail}")
 
-    assert "power-care.size: not noticed: applies: part 2 dropped" in run("policy", "mutate", pack, pack=None)
+    assert "power-care.size: not detected: applies: part 2 dropped" in run("policy", "mutate", pack, pack=None)
 
 
 def test_diff_table_and_schema_see_topic_rules(run, changed):

@@ -124,17 +124,17 @@ def test_a_product_may_have_releases(command, tmp_path):
 @pytest.mark.parametrize(
     ("vocabulary", "message"),
     [
-        ("fields: {cluster.sbd: {kind: boolean, meaning: x}}", "exists already"),
-        ("fields: {cluster.witness: {kind: boolean, meaning: x}}", "exists already"),
+        ("fields: {cluster.sbd: {kind: boolean, meaning: x}}", "already exists"),
+        ("fields: {cluster.witness: {kind: boolean, meaning: x}}", "already exists"),
         ("fields: {disks: {kind: boolean, meaning: x}}", "no name for a field"),
         ("fields: {cluster.colour: {kind: name, meaning: x}}", "has `values` if"),
-        ("fields: [cluster.colour]", "is a mapping"),
-        ("values: {cluster.service: [{id: pacemaker, name: P}]}", "is a value of `cluster.service` already"),
+        ("fields: [cluster.colour]", "must be a mapping"),
+        ("values: {cluster.service: [{id: pacemaker, name: P}]}", "is already a value of `cluster.service`"),
         ("values: {cluster.sbd: [{id: a, name: A}]}", "no field that has named values"),
         ("values: {nodes.os.release: [{family: aix, name: AIX, releases: ['7']}]}", "{release} in its name"),
         ("values: {nodes.cloud: [{id: none, name: A}]}", "no identifier"),
         ("values: {nodes.cloud: [{id: a, name: 'A; B'}]}", "cannot contain"),
-        ("values: {workload.release: [{family: db3, name: 'D {release}', releases: ['1']}]}", "is no product"),
+        ("values: {workload.release: [{family: db3, name: 'D {release}', releases: ['1']}]}", "is not a product"),
         ("topic: {}", "did you mean `topics`"),
     ],
 )

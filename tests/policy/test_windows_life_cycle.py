@@ -27,7 +27,7 @@ def last_day(release: str) -> str:
 
 
 def of_the_system(product: str, release: str, day: str) -> set[str]:
-    """Return what is said of the system's own life cycle, of two nodes whose service pack nobody named."""
+    """Return what is said of the operating system's own life cycle, of two nodes whose service pack nobody named."""
     written = (
         f"{{workload: {{product: {product}}}, nodes: [{{name: A, os: {{release: {release}}}}}, {{name: B, os: {{release: {release}}}}}]}}"
     )

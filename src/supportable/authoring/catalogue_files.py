@@ -59,18 +59,20 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[Written]:
                     return []
             elif any(cell.strip() for cell in cells):
                 if len(cells) != len(header):
-                    problems.say(f"the row has {len(cells)} cells, the header {len(header)}", place, "quote cells that hold the delimiter")
+                    problems.say(
+                        f"the row has {len(cells)} cells, but the header has {len(header)}", place, "quote cells that contain the delimiter"
+                    )
                 else:
                     rows.append(Written(dict(zip(header, cells, strict=True)), place))
     except csv.Error as error:
-        problems.say(f"the file is not CSV: {error}", Place(name, reader.line_num), "quote cells that hold quotes or line breaks")
+        problems.say(f"the file is not CSV: {error}", Place(name, reader.line_num), "quote cells that contain quotes or line breaks")
     return rows
 
 
 def _bytes(path: Path) -> bytes:
     try:
         if path.stat().st_size > SIZE_MAX:
-            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", None, "import the part that concerns the deployment")
+            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", None, "import only the rows that you need")
         return path.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "name a file") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "specify a readable file") from None

@@ -101,14 +101,14 @@ class Entry(NamedTuple):
 def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
     """Read the mapping of a catalogue; what is wrong goes into `problems`."""
     if not isinstance(tree, Table):
-        problems.say("a mapping of a catalogue is a mapping", tree.place, f"keys: {', '.join(_KEYS)}")
+        problems.say("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
     known_keys(tree, _KEYS, problems)
     of = one_of(_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
     listing = "" if of == "deployment" else of
     if not listing and tree.get("only") is not None:
         problems.say(
-            "`only` chooses among items, and the list is of the whole deployment", place_of(tree, "only"), "use `applies`, or say `of`"
+            "`only` selects items, but the catalogue describes the whole deployment", place_of(tree, "only"), "use `applies`, or add `of`"
         )
     mapping = CatalogueMapping(
         issuer=_needed(tree, "issuer", problems),
@@ -141,7 +141,7 @@ def _needed(table: Table, key: str, problems: Problems) -> str:
 def _table(table: Table, key: str, keys: Sequence[str], problems: Problems) -> Table | None:
     node = table.get(key)
     if not isinstance(node, Table):
-        problems.say(f"`{key}` is missing, or no mapping", place_of(table, key), f"write `{key}:` and below it {', '.join(keys)}")
+        problems.say(f"`{key}` is missing or is not a mapping", place_of(table, key), f"write `{key}:` with the keys {', '.join(keys)}")
         return None
     known_keys(node, keys, problems)
     return node
@@ -153,7 +153,7 @@ def _source(tree: Table, problems: Problems) -> Source:
         return Source(id="", title="", address="", published="", section="")
     published = _text(table, "published")
     if published and not is_day(published):
-        problems.say(f"`{published}` is not a day", place_of(table, "published"), "write year-month-day")
+        problems.say(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
     name, title, address = (_needed(table, key, problems) for key in ("id", "title", "address"))
     return Source(id=name, title=title, address=address, published=published, section=_text(table, "section") or "the list")
 
@@ -169,7 +169,7 @@ def _grade(tree: Table, key: str, problems: Problems) -> Grade:
 def _equalities(tree: Table, key: str, listing: str, problems: Problems) -> tuple[tuple[str, str], ...]:
     node = tree.get(key)
     if not isinstance(node, Table):
-        problems.say(f"`{key}` is a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
+        problems.say(f"`{key}` must be a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
         return ()
     found = []
     for name, value in node.pairs:
@@ -187,7 +187,7 @@ def _field(name: Scalar, listing: str, problems: Problems) -> bool:
         return False
     if field.listing not in (None, listing or None):
         problems.say(
-            f"`{name.text}` belongs to each of the {field.listing}", name.place, f"say `of: {field.listing}`, or name another field"
+            f"`{name.text}` belongs to each of the {field.listing}", name.place, f"add `of: {field.listing}`, or use another field"
         )
         return False
     return True
@@ -197,7 +197,7 @@ def _columns(tree: Table, listing: str, problems: Problems) -> tuple[Column, ...
     node = tree.get("columns")
     if not isinstance(node, Table) or not node.pairs:
         problems.say(
-            "`columns` is a mapping from fields to columns", place_of(tree, "columns"), "write `columns: {components.model: Model}`"
+            "`columns` must be a mapping from fields to columns", place_of(tree, "columns"), "write `columns: {components.model: Model}`"
         )
         return ()
     return tuple(_column(name, value, problems) for name, value in node.pairs if _field(name, listing, problems))
@@ -207,19 +207,21 @@ def _column(name: Scalar, node: Node, problems: Problems) -> Column:
     if isinstance(node, Scalar):
         return Column(field=name.text, column=node.text, match="exactly", empty_is_any=False, names={})
     if not isinstance(node, Table):
-        problems.say(f"`{name.text}` names a column", node.place, "write the name of the column, or `{column: ..., match: equal-or-later}`")
+        problems.say(
+            f"`{name.text}` must name a column", node.place, "write the name of the column, or `{column: ..., match: equal-or-later}`"
+        )
         return Column(field=name.text, column="", match="exactly", empty_is_any=False, names={})
     known_keys(node, ("column", "match", "empty", "names"), problems)
     match = one_of(_text(node, "match"), MATCHES, node, "match", problems) or "exactly"
     if match == "equal-or-later" and not FIELDS[name.text].comparable:
-        problems.say(f"`{name.text}` has no order", place_of(node, "match"), "it can only match `exactly`")
+        problems.say(f"the values of `{name.text}` are not ordered", place_of(node, "match"), "it can only match `exactly`")
     empty = one_of(_text(node, "empty"), ("any",), node, "empty", problems)
     names = node.get("names")
     texts: dict[str, str] = {}
     if isinstance(names, Table):
         texts = {key.text: value.text for key, value in names.pairs if isinstance(value, Scalar)}
     elif names is not None:
-        problems.say("`names` maps what the catalogue writes to values of the field", names.place, "write `names: {WRITTEN: VALUE}`")
+        problems.say("`names` must map the catalogue's spellings to field values", names.place, "write `names: {WRITTEN: VALUE}`")
     return Column(field=name.text, column=_needed(node, "column", problems), match=match, empty_is_any=empty == "any", names=texts)
 
 
@@ -228,7 +230,7 @@ def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
     if node is None:
         return []
     if not isinstance(node, Table):
-        problems.say("`dates` maps dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
+        problems.say("`dates` must map dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
         return []
     known_keys(node, _DATES, problems)
     return [(_DATES[key.text], value.text) for key, value in node.pairs if key.text in _DATES and isinstance(value, Scalar)]
@@ -239,7 +241,7 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[Written], problems: 
     wanted = [one.column for one in mapping.columns] + [column for _, column in mapping.date_columns]
     wanted += [mapping.id_column] if mapping.id_column else []
     if not rows:
-        problems.say("the catalogue has no row", Place(""), "give a file with a header and rows")
+        problems.say("the catalogue has no rows", Place(""), "specify a file with a header and rows")
         return ()
     missing = [one for one in dict.fromkeys(wanted) if one not in rows[0].texts]
     for one in missing:
@@ -253,7 +255,7 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[Written], problems: 
         cells = tuple(_cell(one, row, problems) for one in mapping.columns)
         dates = Dates(**{name: _day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
-            problems.say(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "mend one of the two days")
+            problems.say(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
         name = row.texts.get(mapping.id_column, "").strip() or f"line-{row.place.line}"
         found.setdefault((cells, dates), Entry(name, cells, dates))
     return _with_own_names(found.values())
@@ -273,7 +275,7 @@ def _cell(column: Column, row: Written, problems: Problems) -> str | None:
     if not text:
         if not column.empty_is_any:
             problems.say(
-                f"the cell of `{column.column}` is empty", row.place, "say `empty: any` for this column if the catalogue means every value"
+                f"the cell in `{column.column}` is empty", row.place, "add `empty: any` to this column if an empty cell means any value"
             )
         return None
     return _value(column.field, text, row.place, column.names, problems)
@@ -284,7 +286,7 @@ def _value(field: str, text: str, place: Place, names: Mapping[str, str], proble
     try:
         parsed = FIELDS[field].parse(value)
     except ValueError as error:
-        problems.say(str(error), place, near(value, FIELDS[field].values, "translate it below `names` of the column"))
+        problems.say(str(error), place, near(value, FIELDS[field].values, "map it under the column's `names`"))
         return value
     return "none" if parsed is ABSENT else str(parsed).lower() if isinstance(parsed, bool) else str(parsed)
 
@@ -292,14 +294,14 @@ def _value(field: str, text: str, place: Place, names: Mapping[str, str], proble
 def _day(column: str, row: Written, problems: Problems) -> str | None:
     text = row.texts.get(column, "").strip()
     if text and not is_day(text):
-        problems.say(f"`{text}` in `{column}` is not a day", row.place, "write year-month-day")
+        problems.say(f"`{text}` in `{column}` is not a date", row.place, "write YYYY-MM-DD")
     return text or None
 
 
 def rows_of_tree(tree: Node, problems: Problems) -> list[Written]:
     """Return the rows of a JSON catalogue: a list of flat objects."""
     if not isinstance(tree, Items):
-        problems.say("a catalogue in JSON is a list of objects", tree.place, "write `[{...}, ...]`")
+        problems.say("a JSON catalogue must be a list of objects", tree.place, "write `[{...}, ...]`")
         return []
     rows = []
     for item in tree.items:
@@ -311,5 +313,5 @@ def rows_of_tree(tree: Node, problems: Problems) -> list[Written]:
             }
             rows.append(Written(texts, item.place))
         else:
-            problems.say("a row of a catalogue is a flat object", item.place, "give each column one text or number")
+            problems.say("a catalogue row must be a flat object", item.place, "give each column one text or number")
     return rows

@@ -30,8 +30,8 @@ class Checkout:
         """Raise `UsageError` where git does not read the clone: what it refuses would look like a file that is gone."""
         done = self._run("rev-parse", "--verify", "HEAD")
         if done.returncode:
-            said = (done.stderr.decode("utf-8", "replace").splitlines() or ["it gives no reason"])[0].removeprefix("fatal: ")
-            raise UsageError(f"git does not read `{self.folder}`: {said}", None, f"see what `git -C {self.folder} log` says")
+            said = (done.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
+            raise UsageError(f"git cannot read `{self.folder}`: {said}", None, f"check the output of `git -C {self.folder} log`")
 
     def has(self, commit: str) -> bool:
         """Return whether the clone has a commit."""
@@ -97,9 +97,9 @@ class Checkout:
                 stdin=subprocess.DEVNULL,
             )
         except FileNotFoundError:
-            raise UsageError("git is not installed", None, "install it; the texts are read from its clones") from None
+            raise UsageError("git is not installed", None, "install git; the documents are read from git clones") from None
         except (OSError, subprocess.TimeoutExpired) as error:
-            raise UsageError(f"git does not answer for `{self.folder}`", None, f"see whether `git -C {self.folder} log` works") from error
+            raise UsageError(f"git did not respond for `{self.folder}`", None, f"check that `git -C {self.folder} log` works") from error
 
 
 def find_checkouts(folder: Path) -> dict[str, Checkout]:
@@ -112,7 +112,7 @@ def find_checkouts(folder: Path) -> dict[str, Checkout]:
             for name in filter(None, (checkout.name(), place.name.removesuffix(".git").casefold())):
                 found.setdefault(name, checkout)
     except OSError as error:
-        raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", None, "name the folder that holds the clones") from None
+        raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", None, "specify the folder that contains the clones") from None
     return found
 
 

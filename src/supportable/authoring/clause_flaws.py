@@ -59,7 +59,7 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
         if not shown & {"holds", "fails"} and tables and all(finder.ask([clause.applies], one).impossible for one in tables):
             dead.add(clause.id)
             message = f"`{clause.id}` applies to no deployment"
-            found.append(_about(clause, ERROR, "dead clause", message, "mend `applies`, here or of the whole file"))
+            found.append(_about(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
         elif clause.requires is not None:
             found += _always_alike(clause, clause.requires, shown, tables, finder)
         found += _yields_to_nobody(clause, clauses, pack, finder)
@@ -91,23 +91,23 @@ def _always_alike(
         return bool(tables) and all(finder.ask([clause.applies, condition], one).impossible for one in tables)
 
     if "holds" not in shown and requires != Always(FALSE) and impossible(requires):
-        message = f"`{clause.id}` holds for no deployment that it applies to"
-        yield _about(clause, ERROR, "never holds", message, "mend `requires`, or write `requires: never` if that is meant")
+        message = f"`{clause.id}` never holds where it applies"
+        yield _about(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
     open_ended = any(one.unlisted is UNKNOWN for some in tables for one in some)
     if "fails" not in shown and requires != Always(TRUE) and not open_ended and impossible(Not(requires)):
-        message = f"`{clause.id}` fails for no deployment that it applies to"
-        yield _about(clause, ERROR, "never fails", message, "mend `requires`, or make it a statement if it asks for nothing")
+        message = f"`{clause.id}` never fails where it applies"
+        yield _about(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
 
 
 def _yields_to_nobody(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
     for other in clause.yields_to:
         prevailing = clauses[other.clause]
         if not _periods_meet(_period(clause, pack), _period(prevailing, pack)):
-            message = f"`{clause.id}` yields to `{other.clause}`, and the two are never in force on one day"
-            yield _about(clause, NOTE, "yields to nobody", message, "drop `yields_to`, or mend the dates")
+            message = f"`{clause.id}` yields to `{other.clause}`, but the two are never in force on the same date"
+            yield _about(clause, NOTE, "yields to nobody", message, "remove `yields_to`, or fix the dates")
         elif finder.ask([clause.applies, prevailing.applies], pack.matrices).impossible:
-            message = f"`{clause.id}` yields to `{other.clause}`, and the two never apply to one deployment"
-            yield _about(clause, ERROR, "yields to nobody", message, "drop `yields_to`, or mend the condition of one of them")
+            message = f"`{clause.id}` yields to `{other.clause}`, but the two never apply to the same deployment"
+            yield _about(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
 
 
 def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
@@ -119,7 +119,7 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 severity=ERROR,
                 kind="no clause leads there",
                 message=f"pack `{pack.id}`: no clause leads to the tier `{tier.id}`",
-                hint="drop the tier, or encode what leads to it",
+                hint="remove the tier, or add a clause that caps at it",
             )
             continue
         worse = [one for one in requirements if pack.tier_rank(one.caps or "") > rank and not one.part_of]
@@ -129,7 +129,7 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 severity=NOTE,
                 kind="no clause leads there",
                 message=message,
-                hint="look at what caps worse",
+                hint="check the clauses that cap at a worse tier",
                 place=leading[0].place,
                 clauses=tuple(one.id for one in leading),
             )
@@ -178,7 +178,7 @@ def _contradiction(one: Clause, other: Clause, matrices: tuple[Matrix, ...], fin
     shown = finder.ask([*both, one.requires], matrices)
     if shown.witness is None or finder.ask([*both, other.requires], matrices).witness is None:
         return None
-    message = f"`{one.id}` and `{other.id}` apply to one deployment and cannot both hold"
+    message = f"`{one.id}` and `{other.id}` apply to the same deployment and cannot both hold"
     return Flaw(
         severity=_severity(one, other),
         kind="documents contradict",
@@ -204,7 +204,7 @@ def _other_levels(
     shown = finder.ask([fails(one), fails(other)], matrices)
     if shown.witness is None:
         return None
-    message = f"`{one.id}` and `{other.id}` ask the same of one deployment; one leaves {levels[0].word}, the other {levels[1].word}"
+    message = f"`{one.id}` and `{other.id}` have the same requirement, but one caps at {levels[0].word} and the other at {levels[1].word}"
     return Flaw(
         severity=_severity(one, other),
         kind="documents disagree",
@@ -221,7 +221,7 @@ def _severity(one: Clause, other: Clause) -> str:
     return ERROR if _parts(one.applies) == _parts(other.applies) else NOTE
 
 
-_PRECEDENCE = "say which prevails with `yields_to`, and by which rule, or narrow `applies` of one of them"
+_PRECEDENCE = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
 
 
 def _parts(condition: Condition) -> frozenset[Condition]:

@@ -47,5 +47,5 @@ def render(found: Sequence[Found], width: int) -> str:
     for one in found[:SHOWN_MAX]:
         lines += [one.clause.id, *filled(f"{issuer_name(one.pack.issuer)}: {one.clause.says}", width, 4, 4)]
     more = len(found) - SHOWN_MAX
-    lines += ["", *filled(f"{more} more: add a word", width)] if more > 0 else []
-    return "\n".join([*lines, "", *filled(f"One of them whole: supportable explain {found[0].clause.id}", width)]) + "\n"
+    lines += ["", *filled(f"{more} more; add a word to narrow the search", width)] if more > 0 else []
+    return "\n".join([*lines, "", *filled(f"Show one in full: supportable explain {found[0].clause.id}", width)]) + "\n"

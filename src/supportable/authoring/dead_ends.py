@@ -111,7 +111,8 @@ class _Ends:
 def _flaw(issuer: str, alike: Sequence[tuple[Start, Witness]], core: Sequence[Clause], day: str, end: str) -> Flaw:
     values = "; ".join(in_words(start) for start, _ in alike)
     message = (
-        f"{issuer}: a deployment with {values} is supported on {day} and until {day_from(end, -1)}, and no change of the model leads on"
+        f"{issuer}: a deployment with {values} is supported from {day} until {day_from(end, -1)}, and no change in the cost "
+        "model keeps it supported"
     )
     facts = alike[0][1] or shown(alike[0][0])
     return Flaw(
@@ -125,4 +126,4 @@ def _flaw(issuer: str, alike: Sequence[tuple[Start, Witness]], core: Sequence[Cl
     )
 
 
-_HINT = "right where the issuer ends a product without a successor; otherwise look at the clauses named"
+_HINT = "expected if the issuer ends a product without a successor; otherwise check the listed clauses"

@@ -26,7 +26,7 @@ from supportable.verdict.judge import Verdict
 
 SCHEMA = "supportable/pack-diff/1"
 _CONDITIONS = (Always, _All, _Any, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some)
-_PLURAL = {"pack": "Pack", "tier": "Tiers", "document": "Documents", "clause": "Clauses", "table": "Tables", "row": "Rows of tables"}
+_PLURAL = {"pack": "Pack", "tier": "Tiers", "document": "Documents", "clause": "Clauses", "table": "Tables", "row": "Table rows"}
 _OUTCOMES = {"true": "holds", "false": "does not hold", "unknown": "is unknown", "not-applicable": "does not apply"}
 
 
@@ -52,9 +52,9 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
             about = says.get(change.id, "") if what == "clause" else ""
             lines += filled(f"{change.how} {change.id}{about}", width, 2, 4)
             if change.what == "clause" and not change.means:
-                lines += filled("in words only", width, 4, 6)
+                lines += filled("wording only", width, 4, 6)
             lines += [line for part in change.parts for line in _part(part, width)]
-    lines += ["", "What it comes to, by these two packs alone"]
+    lines += ["", "Effect on verdicts, using only these two packs"]
     for effect in effects.effects:
         lines += _effect(effect, width)
     lines += [*([""] if effects.effects else []), *filled(conclusion(effects), width, 2, 4)]
@@ -63,7 +63,7 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
 
 def _tally(changes: Sequence[Change]) -> str:
     count = Counter((one.what, one.how) for one in changes)
-    return ", ".join(f"{counted(number, what)} {how}" for (what, how), number in count.items()) or "nothing is written otherwise"
+    return ", ".join(f"{counted(number, what)} {how}" for (what, how), number in count.items()) or "no differences"
 
 
 def conclusion(effects: Effects) -> str:
@@ -72,45 +72,45 @@ def conclusion(effects: Effects) -> str:
     days = (
         f"on {effects.days[0]}"
         if len(effects.days) == 1
-        else (f"on {effects.days[0]} and on the {len(effects.days) - 1} days on which one of the packs becomes another")
+        else (f"on {effects.days[0]} and on the {len(effects.days) - 1} dates on which either pack changes")
     )
     if len(effects.days) < effects.of_days:
         days += f" (of {effects.of_days - 1}; the others were not compared)"
     if number:
-        return f"another verdict for some deployment by {number} of {counted(len(effects.effects), 'changed requirement')}, {days}"
+        return f"{number} of {counted(len(effects.effects), 'changed requirement')} can change a verdict {days}"
     if not effects.effects:
-        return f"no deployment is judged otherwise {days}: every requirement means the same"
+        return f"no verdict changes {days}: all requirements are equivalent"
     if effects.whole:
         return (
-            f"no deployment is judged otherwise {days}: {counted(effects.searches, 'search')} looked at one value of each class that the "
-            "clauses tell apart, with listings of up to two different items, and all of them ended"
+            f"no verdict changes {days}: {counted(effects.searches, 'search')} completed, covering every class of value that "
+            "the clauses distinguish and listings with up to two different items"
         )
-    return f"no deployment was found that is judged otherwise {days}, but not every search ended within its bound"
+    return f"no changed verdict was found {days}, but some searches reached their limit"
 
 
 def _effect(effect: Effect, width: int) -> Iterator[str]:
     if effect.witness is None or effect.before is None or effect.after is None:
-        rest = "lets no deployment be judged otherwise by itself" if effect.whole else "was not looked at to the end (bound reached)"
+        rest = "changes no verdict by itself" if effect.whole else "not fully checked (search limit reached)"
         yield from filled(f"{effect.clause}: {rest}", width, 2, 4)
         return
     yield from filled(f"{effect.clause}: {level(effect.before)} becomes {level(effect.after)}, on {effect.day}", width, 2, 4)
     before, after = because(effect.before, effect), because(effect.after, effect)
-    changed = "it leaves another tier when it does not hold" if before == after else f"it {before} before, and {after} after"
+    changed = "it caps at a different tier" if before == after else f"it {before} before, and {after} after"
     yield from filled(f"because {changed}", width, 4, 6)
-    yield from filled(f"shown by: {witness_in_short(effect.witness)}", width, 4, 6)
+    yield from filled(f"example: {witness_in_short(effect.witness)}", width, 4, 6)
 
 
 def level(verdict: Verdict) -> str:
     """Return a verdict in short: its level with the issuer's words, or that it has none."""
     if not verdict.applies:
-        return "nothing said"
+        return "no verdict"
     named = verdict.level.word.upper() if verdict.level is not None else "UNDECIDED"
     return f"{named} ({verdict.label})"
 
 
 def because(verdict: Verdict, effect: Effect) -> str:
     """Return how the clause of an effect stands in a verdict."""
-    return next((_OUTCOMES[one.outcome] for one in verdict.findings if one.clause.id == effect.clause), "is not there or not in force")
+    return next((_OUTCOMES[one.outcome] for one in verdict.findings if one.clause.id == effect.clause), "is absent or not in force")
 
 
 def _part(part: Part, width: int) -> Iterator[str]:

@@ -98,7 +98,7 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
         hidden += len(one_issuer.flaws)
         lines += filled(_ending(one_issuer, as_of), width, 0, 2)
     if hidden and not notes:
-        lines.append("`--notes` shows the notes")
+        lines.append("use `--notes` to show the notes")
     return "\n".join(lines) + "\n"
 
 
@@ -107,7 +107,7 @@ def _ending(one: Ending, as_of: str) -> str:
         f"{one.issuer}, on {as_of}: of {counted(one.values, 'value')} whose support ends within {YEARS} years, "
         f"{counted(len(one.flaws), 'dead end')}"
     )
-    return text + (f"; not found out within the bound: {'; '.join(one.unfinished)}" if one.unfinished else "")
+    return text + (f"; search limit reached: {'; '.join(one.unfinished)}" if one.unfinished else "")
 
 
 def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
@@ -115,12 +115,12 @@ def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
         if flaw.severity == ERROR or notes:
             where = f"{flaw.place}: " if flaw.place else ""
             if flaw.kind == "no way out":
-                yield from filled(f"{flaw.severity}: {flaw.message}; in the way: {', '.join(flaw.clauses)}", width, 0, 2)
+                yield from filled(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
                 continue
             yield f"{where}{flaw.severity}: {flaw.message}"
             yield from filled(f"hint: {flaw.hint}", width, 0, 2)
             if flaw.facts:
-                yield from filled(f"shown by: {witness_in_short(flaw.facts)}", width, 0, 2)
+                yield from filled(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
 
 
 def _compared(one: Compared, as_of: str, width: int) -> Iterator[str]:
@@ -129,10 +129,10 @@ def _compared(one: Compared, as_of: str, width: int) -> Iterator[str]:
     noted = len(one.flaws) - errors - ends
     text = (
         f"{one.issuer}, all documents together, on {as_of}: {errors} problems, {counted(noted, 'note')} on documents that disagree; "
-        f"{one.stuck} of {one.values} values without a way to the best tier"
+        f"{one.stuck} of {one.values} values cannot reach the best tier"
     )
     if one.unfinished or one.unfinished_values:
-        text += f"; not found out within the bound: {counted(one.unfinished, 'search')}"
+        text += f"; search limit reached: {counted(one.unfinished, 'search')}"
         text += "".join(f", {value}" for value in one.unfinished_values)
     yield from filled(text, width, 0, 2)
 

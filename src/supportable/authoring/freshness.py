@@ -83,8 +83,8 @@ class Paragraph(NamedTuple):
     is_release: bool = False
 
 
-_BY_WORDS = "only the quoted words were compared: the clone has no text of the commit that was cited"
-_NO_DAYS = "the days of life cycles: the clone of {} lacks the commit that was cited, or the pack names none"
+_BY_WORDS = "only the quoted words were compared, because the clone lacks the cited commit"
+_NO_DAYS = "life-cycle dates: the clone of {} lacks the cited commit, or the pack cites none"
 _INLINE = (
     "a|b|br|citetitle|code|command|em|emphasis|filename|i|link|literal|option|package|parameter|phrase|productname|quote|replaceable|span|strong|"
     "sub|sup|systemitem|varname|xref"
@@ -154,7 +154,7 @@ def follow(pack: Pack, kept: Kept, then: str | None, now: str | None, note: str 
     """Return what became of a document; `then` is its text at the commit that was cited, `None` where it is not at hand."""
     clauses = [one for one in pack.clauses if one.citation.document == kept.document]
     if now is None:
-        return Followed(pack.id, kept, GONE, tuple(Touched(one.id, "its document is gone") for one in clauses), (), note)
+        return Followed(pack.id, kept, GONE, tuple(Touched(one.id, "its document no longer exists") for one in clauses), (), note)
     new = paragraphs(now)
     old = None if then is None else new if then == now else paragraphs(then)
     front = FRONT.match(then or now)
@@ -167,7 +167,7 @@ def follow(pack: Pack, kept: Kept, then: str | None, now: str | None, note: str 
 def _compared(pack: Pack, kept: Kept, clauses: Sequence[Clause], old: Sequence[Paragraph] | None, new: Sequence[Paragraph]) -> Followed:
     if old is None:
         missing = [
-            Touched(one.id, "its words are not in the text") for one in clauses if _quote(one, pack) and not _holding(one, pack, new)
+            Touched(one.id, "its quotation is not in the text") for one in clauses if _quote(one, pack) and not _holding(one, pack, new)
         ]
         if not missing and any(one.is_release for one in new):
             return Followed(pack.id, kept, NOT_COMPARED, note=_NO_DAYS.format(kept.repository))
@@ -191,14 +191,14 @@ def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], ne
     for clause in clauses:
         before, after = _holding(clause, pack, old), _holding(clause, pack, new)
         if rows_differ and not tables.isdisjoint(matrices_read(clause)):
-            yield Touched(clause.id, "a table of the document is another")
+            yield Touched(clause.id, "a table in the document has changed")
         elif not before:
             # A paraphrase, or words of a part that the file only includes: nothing says where it stood.
-            yield Touched(clause.id, "its words are not literally in the text that was cited")
+            yield Touched(clause.id, "its quotation is not literally in the cited text")
         elif not after:
-            yield Touched(clause.id, "its words are gone")
+            yield Touched(clause.id, "its quotation was removed")
         elif before != after:
-            yield Touched(clause.id, "the paragraph around its words is another")
+            yield Touched(clause.id, "the paragraph that contains its quotation has changed")
 
 
 def _quote(clause: Clause, pack: Pack) -> str:

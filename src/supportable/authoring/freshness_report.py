@@ -22,16 +22,16 @@ def render(report: Freshness, width: int) -> str:
         *(list(_document(one, width)) for one in found if one.state in (CHANGED, GONE)),
         _section("Quotations that are not in their document:", _misquoted(found), width),
         _section(
-            "Changed, but not where a clause cites it. Read it for new rules:",
+            "Changed outside the cited passages. Read for new rules:",
             [f"{one.kept.document}: {_to_see(one)}" for one in found if one.state == UNCHANGED and one.lines],
             width,
         ),
         _section(
             "Not compared:", sorted({one.note for one in found if one.state == NOT_COMPARED and one.kept.repository in cloned}), width
         ),
-        _section("Clones, oldest first. Nothing is known of changes after these days:", _ages(report.clones), width),
+        _section("Clones, oldest first. Changes after these dates are not visible:", _ages(report.clones), width),
         _clone_commands(report),
-        _section("Not in a repository, so only a person can check them. Oldest reading first:", _to_read(report.unwatched), width),
+        _section("Not in a repository; check these by hand. Least recently read first:", _to_read(report.unwatched), width),
     ]
     return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n"
 
@@ -39,7 +39,7 @@ def render(report: Freshness, width: int) -> str:
 def _summary(report: Freshness, width: int) -> Iterator[str]:
     found = report.followed
     number = {state: sum(one.state == state for one in found) for state in (UNCHANGED, CHANGED, GONE, NOT_COMPARED)}
-    total = f"{counted(len(found), 'document')} of these packs have their text in a public repository: "
+    total = f"{counted(len(found), 'document')} of these packs are in a public repository: "
     yield from filled(
         total + ", ".join(f"{count} {state}" for state, count in number.items() if count or state != NOT_COMPARED) + ".", width
     )
@@ -69,7 +69,7 @@ def _clone_command(clone: Clone, sources: str) -> str:
 def _clone_commands(report: Freshness) -> list[str]:
     """These lines are not wrapped, so that they can be pasted."""
     commands = [f"  {_clone_command(clone, report.sources)}" for clone in report.clones if not clone.day]
-    return [f"Make these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
+    return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
 
 
 def _to_read(unwatched: Sequence[Unwatched]) -> list[str]:

@@ -302,7 +302,7 @@ def _silence(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int, int]:
     looked_at = min(sets, SILENT_MAX)
     if not silent:
         return [], looked_at, sets
-    gap = Gap(kind="nobody speaks", why="no document of any issuer says anything about this deployment", course=(), clauses=())
+    gap = Gap(kind="nobody speaks", why="no document of any issuer applies to this deployment", course=(), clauses=())
     return (
         [SupportGap(provider="", issue="", gap=gap, witness=silent[0], groups=len(silent), others=tuple(silent[1:]))],
         looked_at,

@@ -44,20 +44,22 @@ def render(
     """Return the gaps as text; `makers` are the cluster services of whose makers no text on cases is known."""
     packs = list(packs)
     sources = {clause.id: pack for pack in packs for clause in pack.clauses}
-    lines = filled(f"{counted(len(found.gaps), 'support gap')}, by what is in force on {as_of}", width, 0, 0)
+    lines = filled(f"{counted(len(found.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)
     if makers:
         lines += ["", *_makers(makers, packs, width)]
     if not_found:
-        lines += ["", *filled("Of the makers of cluster software, looked for and not found in public:", width, 0, 0)]
+        lines += ["", *filled("Cluster software vendors' documents that were searched for and not found:", width, 0, 0)]
         lines += [line for one in not_found for line in filled(f"- {one}", width, 2, 4)]
     for number, one in enumerate(found.gaps, 1):
         lines += ["", *_gap(number, one, sources, width)]
-    return "\n".join([*lines, "", *filled(f"looked at: {_looked_at(found)}", width, 0, 0)]) + "\n"
+    return "\n".join([*lines, "", *filled(f"checked: {_looked_at(found)}", width, 0, 0)]) + "\n"
 
 
 def _makers(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
     names = ", ".join(name_of_value("cluster.service", one) for one in makers)
-    yield from filled(f"Who answers for what: nothing published was found from the makers of {names}. Settle it by contract.", width, 0, 0)
+    yield from filled(
+        f"Responsibilities: no published policy was found from the vendors of {names}. Agree on them by contract.", width, 0, 0
+    )
     for pack in packs:
         for clause in (one for one in pack.clauses if one.kind == "responsibility" and one.party == "cluster-vendor"):
             yield from filled(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
@@ -67,9 +69,9 @@ def _looked_at(found: FoundGaps) -> str:
     some = "all" if found.combinations == found.of else f"the first {found.combinations} of"
     silent = "all" if found.silent_sets == found.silent_of else f"the first {found.silent_sets} of"
     return (
-        f"{some} {found.of} combinations of {', '.join(found.fields)}, which fall into {counted(found.groups, 'group')} by the duties that "
-        f"apply; {silent} {found.silent_of} sets of two to four facts about which nobody might speak; "
-        "a value stands for every value that no clause tells apart from it"
+        f"{some} {found.of} combinations of {', '.join(found.fields)}, which fall into {counted(found.groups, 'group')} by the "
+        f"duties that apply; {silent} {found.silent_of} sets of two to four facts that no document might cover; each value "
+        "represents all values that the clauses treat the same"
     )
 
 
@@ -88,10 +90,10 @@ def _gap(number: int, one: SupportGap, sources: Mapping[str, Pack], width: int) 
         quote, place = cited(clause, sources[clause.id])
         yield from filled(f'"{quote}"' if quote else clause.says, width, 3, 4)
         yield from filled(f"{place}; {clause.id}", width, 3, 5)
-    yield from filled("shown by this deployment:", width, 3, 3)
+    yield from filled("example deployment:", width, 3, 3)
     yield from (f"     {line}" for line in witness_file(one, number).splitlines())
     for other in one.others:
-        yield from filled(f"and by {in_short(other)}", width, 3, 5)
+        yield from filled(f"also: {in_short(other)}", width, 3, 5)
 
 
 def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:

@@ -71,9 +71,7 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
     [pack] = named_packs([name], packs)
     found = rows_of(pack)
     if not found:
-        raise UsageError(
-            f"the pack `{name}` holds no life cycle that was imported", None, "make one with `supportable policy import-dates`"
-        )
+        raise UsageError(f"the pack `{name}` contains no imported life cycle", None, "create one with `supportable policy import-dates`")
     entered = [row.dates.published for table in pack.matrices for row in table.rows if row.dates.published]
     updated = max(entered or [one.published or one.retrieved or "" for one in pack.documents])[:10]
     files: dict[str, str] = {}
@@ -84,13 +82,14 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
         lines.append(f"{product}: {len(rows)} releases")
         if sold:
             lines.append(
-                f"  {sold} of them have a later day of what is given or sold after: it is `end_of_life`, and the format cannot say to whom"
+                f"{sold} of them have a later date for extended support; it is written as `end_of_life`, but the format cannot "
+                "say who gets it"
             )
     write_folder(folder, files)
     lines.append(
-        f"not written, because the format has no place for it: product and release (they are the names of the files), and {pack.issuer}"
+        f"not written, because the format has no field for them: product and release (they are in the file names), and {pack.issuer}"
     )
-    lines.append(f"wrote {len(files)} documents of OpenEoX Core 1.0 into `{folder}`")
+    lines.append(f"wrote {len(files)} OpenEoX Core 1.0 documents to `{folder}`")
     return "\n".join(lines) + "\n"
 
 
@@ -110,9 +109,9 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
         raise PackError(run.problems)
     save_pack(folder, files)
     same = len(rows) - len(entries)
-    twice = f" ({same} said what another row says)" if same else ""
+    twice = f" ({same} skipped as duplicates)" if same else ""
     told = f"{mapping.source.title}: {len(entries)} rows{twice}"
-    return f"{told}\nwrote the pack `{folder}` ({run.examples} examples); judge by it with `--pack {folder}`\n"
+    return f"{told}\nwrote the pack `{folder}` ({run.examples} examples); use it with `--pack {folder}`\n"
 
 
 def _check_documents(lives: Sequence[LifeCycle]) -> None:
@@ -122,38 +121,38 @@ def _check_documents(lives: Sequence[LifeCycle]) -> None:
         twice = next((row.cycle for row, one in zip(life.rows, named, strict=True) if named.count(one) > 1), None)
         file = Place(f"{life.product.name}@*.json")
         if twice is not None:
-            raise LifeCycleError([Problem(f"two documents are of the release `{twice}`", file, "keep one of them")])
+            raise LifeCycleError([Problem(f"two documents describe the release `{twice}`", file, "keep one of them")])
         if all(row.until is None for row in life.rows):
             raise LifeCycleError(
-                [Problem("no document gives an end of a release that our fields name", file, "import it when one is announced")]
+                [Problem("no document gives an end-of-support date for a known release", file, "import it when one is announced")]
             )
 
 
 def _check_together(lives: Sequence[LifeCycle]) -> None:
     if not lives:
-        raise UsageError("no file was given", None, "name product files of endoflife.date, or answers of its API")
+        raise UsageError("no file was given", None, "specify endoflife.date product files or API responses")
     names = [life.product.name for life in lives]
     issuers = list(dict.fromkeys(life.product.issuer for life in lives))
     if len(issuers) > 1:
         raise UsageError(
-            f"a pack has one issuer, and these files have {' and '.join(issuers)}", None, "import the files of each issuer apart"
+            f"a pack has one issuer, but these files have {' and '.join(issuers)}", None, "import the files of each issuer separately"
         )
     if len(set(names)) < len(names):
         twice = next(name for name in names if names.count(name) > 1)
-        raise UsageError(f"two files are of the product `{twice}`", None, "name one of them")
+        raise UsageError(f"two files describe the product `{twice}`", None, "specify only one of them")
 
 
 def _told(lives: Sequence[LifeCycle], folder: Path, examples: int) -> str:
     lines = []
     for life in lives:
         ends = sorted(row.until for row in life.rows if row.until is not None)
-        span = f", ends from {ends[0]} to {ends[-1]}" if ends else ""
+        span = f", end-of-support dates from {ends[0]} to {ends[-1]}" if ends else ""
         lines.append(f"{life.product.name}: {len(life.rows)} releases{span}")
         known = sorted(day for row in life.rows for day in (row.known, row.added_known) if day is not None)
         if known:
-            lines.append(f"  each end counts as known from the oldest commit that has it: {known[0]} to {known[-1]}")
+            lines.append(f"  each date counts as known from the oldest commit that contains it: {known[0]} to {known[-1]}")
         if life.cut_off:
-            lines.append("  the clone has no older history, so these days may be late; `git fetch --unshallow` brings it")
-        lines += [f"  left out: {one.place}: `{one.cycle}`: {one.reason}" for one in life.left_out]
-    lines.append(f"wrote the pack `{folder}` ({examples} examples); judge by it with `--pack {folder}`")
+            lines.append("  the clone is shallow, so these dates may be too late; run `git fetch --unshallow`")
+        lines += [f"  skipped: {one.place}: `{one.cycle}`: {one.reason}" for one in life.left_out]
+    lines.append(f"wrote the pack `{folder}` ({examples} examples); use it with `--pack {folder}`")
     return "\n".join(lines) + "\n"

@@ -52,7 +52,7 @@ def followed(names: Sequence[str], packs: Sequence[Path | str], sources: Path | 
     """Return what became of each document, as far as the clones in `sources` tell."""
     checkouts = find_checkouts(sources) if sources is not None else {}
     if sources is not None and not checkouts:
-        raise UsageError(f"there is no clone in `{sources}`", None, "leave out `--sources` to get the `git clone` commands")
+        raise UsageError(f"there is no clone in `{sources}`", None, "omit `--sources` to get the `git clone` commands")
     found, unwatched = [], []
     for folder in named_folders(names, packs):
         pack = without_examples(folder)
@@ -82,11 +82,11 @@ def _followed(pack: Pack, kept: Kept, checkout: Checkout | None) -> Followed:
         return Followed(pack.id, kept, NOT_COMPARED, note=f"there is no {what} of {kept.repository}")
     day = checkout.day(newest)
     if day < read_revision(pack.document(kept.document)):
-        return Followed(pack.id, kept, NOT_COMPARED, note=f"the clone of {kept.repository} ends on {day}, before the text that was cited")
+        return Followed(pack.id, kept, NOT_COMPARED, note=f"the clone of {kept.repository} ends on {day}, before the cited revision")
     now = _text(checkout, kept, newest)
     then = _text(checkout, kept, kept.commit) if kept.commit and checkout.has(kept.commit) else None
     moved = checkout.moved_to(kept.path, newest) if now is None else ""
-    return follow(pack, kept, then, now, f"it is now {moved}" if moved else "")
+    return follow(pack, kept, then, now, f"moved to {moved}" if moved else "")
 
 
 def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None, form: str, width: int) -> tuple[str, str]:

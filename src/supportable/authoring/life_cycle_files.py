@@ -25,22 +25,20 @@ def read_tree(path: Path, problems: Problems) -> Node | None:
     """Return the tree of one file; what is wrong with it goes into `problems`."""
     try:
         if path.stat().st_size > SIZE_MAX:
-            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", None, "name the file of one product")
+            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", None, "specify the file of a single product")
         data = path.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "name a file") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "specify a readable file") from None
     if data.lstrip()[:1] not in (b"{", b"["):
         front = _front_matter(data)
         if front is None:
-            problems.say(
-                "there is no YAML front matter", Place(path.name, 1), "a product file starts with a line `---` and has a second one"
-            )
+            problems.say("there is no YAML front matter", Place(path.name, 1), "a product file starts with YAML between two `---` lines")
             return None
         data = front
     tree, found = read_marked(data, path.name)
     problems.extend(found)
     if tree is None and not found:
-        problems.append(Problem("the file is empty", Place(path.name), "give a file of `products/`, or an answer of the API as JSON"))
+        problems.append(Problem("the file is empty", Place(path.name), "specify a file from `products/`, or a JSON response of the API"))
     return tree
 
 
@@ -59,7 +57,7 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> None:
     The vocabulary and the topics of the pack that is replaced are kept.
     """
     if folder.exists() and not _is_imported(folder):
-        raise UsageError(f"`{folder}` is there, and is no pack that was imported", None, "name a folder that does not exist")
+        raise UsageError(f"`{folder}` already exists and is not an imported pack", None, "specify a folder that does not exist")
     kept = [path for part in _WRITTEN_BY_HAND for path in folder.glob(part)]
     try:
         by_hand = {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in kept}

@@ -69,7 +69,7 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
     if isinstance(tree, Items):
         return _life_cycle(tree, Scalar(stem, tree.place), tree, _OLD_API, None, problems)
     if not isinstance(tree, Table):
-        problems.say("this is no product of endoflife.date", tree.place, "give a file of `products/`, or an answer of its API as JSON")
+        problems.say("this is not an endoflife.date product", tree.place, "specify a file from `products/`, or a JSON response of the API")
         return None
     result = tree.get("result")
     if isinstance(result, Table):
@@ -99,35 +99,35 @@ def _life_cycle(
 ) -> LifeCycle | None:
     product = _product(tree, name, problems)
     if not isinstance(releases, Items) or not releases.items:
-        problems.say("there are no releases", (releases or tree).place, "`releases` is a list of mappings, one a release")
+        problems.say("there are no releases", (releases or tree).place, "`releases` must be a list with one mapping per release")
         return None
     found: list[Cell] = []
     left_out: list[LeftOut] = []
     for one in releases.items:
         if not isinstance(one, Table):
-            problems.say("a release is a mapping", one.place, f"write `- {shape.cycle}: ...`")
+            problems.say("a release must be a mapping", one.place, f"write `- {shape.cycle}: ...`")
             continue
         _release(one, product, shape, found, left_out, problems)
     if product is None or problems:
         return None
     rows = numbered(found)
     if not rows:
-        problems.say("no release of this file has a name among our fields", releases.place, "a newer release of `supportable` may have one")
+        problems.say("none of the releases in this file is known", releases.place, "a newer release of `supportable` may know them")
         return None
     if all(row.until is None for row in rows):
-        problems.say("no release of this file has an end, so there is nothing to judge", releases.place, "import it when one is announced")
+        problems.say("no release in this file has an end-of-support date", releases.place, "import it when one is announced")
         return None
     return LifeCycle(product=product, rows=rows, left_out=tuple(left_out), published=published)
 
 
 def _product(tree: Node, name: Node | None, problems: Problems) -> Product | None:
     if not isinstance(name, Scalar) or not name.text.strip("/"):
-        problems.say("the product has no name", tree.place, "a product file has `permalink: /NAME`, an answer of the API `name`")
+        problems.say("the product has no name", tree.place, "a product file has `permalink: /NAME`, an API response has `name`")
         return None
     text = name.text.strip("/")
     if text not in PRODUCTS:
-        known = f"known are {', '.join(PRODUCTS)}; the older API names no product, so its file is called NAME.json"
-        problems.say(f"our fields do not name the product `{text}`", name.place, near(text, PRODUCTS, known))
+        known = f"known products: {', '.join(PRODUCTS)}; the older API does not name the product, so call its file NAME.json"
+        problems.say(f"unknown product `{text}`", name.place, near(text, PRODUCTS, known))
     return PRODUCTS.get(text)
 
 
@@ -145,10 +145,10 @@ def _release(entry: Table, product: Product | None, shape: _Shape, found: list[C
         left_out.append(LeftOut(place=cycle.place, cycle=cycle.text, reason=why, release=None))
     elif ended_some_day:
         left_out.append(
-            LeftOut(place=cycle.place, cycle=cycle.text, reason="it has ended, and the file does not say when", release=named[0])
+            LeftOut(place=cycle.place, cycle=cycle.text, reason="support has ended, but the file gives no date", release=named[0])
         )
     elif any((cell.release, cell.service_pack) == named for cell in found):
-        problems.say(f"`{cycle.text}` is the same release as one before it", cycle.place, "keep one of them")
+        problems.say(f"`{cycle.text}` duplicates an earlier release", cycle.place, "keep one of them")
     else:
         added = at_most(_added(entry.get(shape.added), until), until, product.addition_years)
         found.append(Cell(cycle.text, *named, until, added, since=_day(entry.get("releaseDate"))))
@@ -166,7 +166,7 @@ def named_release(product: Product, cycle: str, label: str) -> tuple[tuple[str, 
     named = product.translate(cycle, label)
     field = FIELDS["workload.release" if product.workload else "nodes.os.release"]
     if named is None or named[0] not in field.values:
-        return None, f"`{named[0]}` is no value of `{field.name}`" if named else f"`{field.name}` has no value for it"
+        return None, f"`{named[0]}` is not a value of `{field.name}`" if named else f"`{field.name}` has no value for it"
     return named, ""
 
 
@@ -185,7 +185,7 @@ def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[s
     end, flag = entry.get(shape.end), entry.get(shape.flag) if shape.flag else None
     place = (end or entry).place
     if end is None and flag is None:
-        problems.say(f"`{cycle}` has no `{shape.end}`", place, "write a day (year-month-day), or `false` while no end is announced")
+        problems.say(f"`{cycle}` has no `{shape.end}`", place, "write a date (YYYY-MM-DD), or `false` if no end of support is announced")
         return None, False
     if flag is not None and (end is None or (isinstance(end, Scalar) and end.text in ("null", "", "~") and not end.quoted)):
         if isinstance(flag, Scalar) and flag.text in ("true", "false"):
@@ -196,7 +196,7 @@ def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[s
         return None, end.text == "true"
     if not isinstance(end, Scalar) or not is_day(end.text):
         text = end.text if isinstance(end, Scalar) else "a list"
-        problems.say(f"`{shape.end}` of `{cycle}` is no day: `{text}`", place, "write year-month-day, `false` or `true`")
+        problems.say(f"`{shape.end}` of `{cycle}` is not a date: `{text}`", place, "write YYYY-MM-DD, `false` or `true`")
         return None, False
     return end.text, False
 

@@ -126,8 +126,10 @@ def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
     known = sorted({question.id for question in required_questions()})
     for tier in pack.tiers:
         if tier.provided and tier.provided not in known:
-            message = f"the tier `{tier.id}` has `provided: {tier.provided}`, and no question has that id"
-            yield Flaw(severity=ERROR, kind="unknown question", message=message, hint=near(tier.provided, known, "name one of `questions`"))
+            message = f"the tier `{tier.id}` has `provided: {tier.provided}`, but no question has that id"
+            yield Flaw(
+                severity=ERROR, kind="unknown question", message=message, hint=near(tier.provided, known, "use an id from `questions`")
+            )
 
 
 def _wordless(pack: Pack) -> Iterator[Flaw]:
@@ -135,7 +137,7 @@ def _wordless(pack: Pack) -> Iterator[Flaw]:
     for one in pack.clauses:
         missing = [f"`{name}`" for name, text in (("failed", one.failed), ("fix", one.fix)) if not text]
         if one.kind == "requirement" and missing:
-            hint = "say in a sentence what is wrong, and how to fix it"
+            hint = "describe the problem and its fix, in one sentence each"
             yield Flaw(
                 severity=NOTE,
                 kind="no words for a failure",

@@ -24,13 +24,13 @@ def new_pack(source: Path, folder: Path, about: About, words: int) -> str:
     """Start a pack from the text of a document; return what was written and what comes next."""
     name = folder.resolve().name
     document = about.document or _slug(source.stem)
-    for text, what in ((name, "name of a pack"), (document, "document id")):
+    for text, what in ((name, "pack name"), (document, "document id")):
         if not _NAME.fullmatch(text):
-            hint = "use letters, digits, dots and hyphens" + ("" if what == "name of a pack" else "; give another with `--id`")
-            raise UsageError(f"`{text}` is no {what}", None, hint)
+            hint = "use letters, digits, dots and hyphens" + ("" if what == "pack name" else "; specify another with `--id`")
+            raise UsageError(f"`{text}` is not a valid {what}", None, hint)
     files = first_files(about._replace(pack=name, document=document), _text_of(source), words)
     if not files:
-        raise UsageError(f"`{source}` holds no sentence", None, "name a file with the text of the document")
+        raise UsageError(f"`{source}` contains no sentences", None, "specify a file with the text of the document")
     pack = parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items() if file.endswith(".yaml")], name)
     write_folder(folder, files)
     count = sum(not line.startswith("#") for line in files[f"sentences/{document}.txt"].splitlines())
@@ -38,8 +38,8 @@ def new_pack(source: Path, folder: Path, about: About, words: int) -> str:
         f"wrote the pack `{folder}`: {count} sentences of `{pack.documents[0].id}`, none encoded yet\n"
         f"  {folder}/pack.yaml: fill in what is marked TO DO\n"
         f"  {folder}/clauses/{document}.yaml: write clauses here\n"
-        f"  {folder}/sentences/{document}.txt: work down this list\n"
-        f"what is left to do: `supportable policy lint {folder}`\n"
+        f"  {folder}/sentences/{document}.txt: work through this list\n"
+        f"to see the remaining tasks: `supportable policy lint {folder}`\n"
     )
 
 
@@ -77,10 +77,10 @@ def _text_of(source: Path) -> str:
         with source.open("rb") as file:
             data = file.read(BYTES_MAX + 1)
     except OSError as error:
-        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", None, "name a file with the text of the document") from None
+        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", None, "specify a file with the text of the document") from None
     if len(data) > BYTES_MAX:
         raise SupportableError(f"`{source}` is too large for a document", None, f"at most {BYTES_MAX // 1_000_000} MB of text")
     text = data.decode("utf-8", "replace")
     if b"\0" in data or data.startswith(b"%PDF") or text.count("\N{REPLACEMENT CHARACTER}") * 20 > len(text):
-        raise UsageError(f"`{source}` is not text", None, "save the document as plain text first, one paragraph a line")
+        raise UsageError(f"`{source}` is not text", None, "save the document as plain text first, one paragraph per line")
     return text

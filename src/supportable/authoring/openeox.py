@@ -60,14 +60,14 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
     known_keys(tree, _KEYS, problems)
     schema = needed(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
-        problems.say(f"`{schema.text}` is another version of OpenEoX", schema.place, f"read is Core 1.0: {SCHEMA}")
+        problems.say(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
     life, security = (_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
     updated = _day(tree, "last_updated", problems)
     name, at, cycle = stem.partition("@")
     product = PRODUCTS.get(name)
     if product is None or not at or not cycle:
-        hint = f"call it PRODUCT@RELEASE.json, for example rhel@7.json; known are {', '.join(PRODUCTS)}"
-        problems.say(f"an OpenEoX Core document names no product, and its file is called `{stem}`", tree.place, near(name, PRODUCTS, hint))
+        hint = f"name the file PRODUCT@RELEASE.json, for example rhel@7.json; known products: {', '.join(PRODUCTS)}"
+        problems.say(f"the file name `{stem}` does not identify a product and release", tree.place, near(name, PRODUCTS, hint))
         return None
     if life is None or security is None or updated is None:
         return None
@@ -101,7 +101,7 @@ def _in_order(tree: Table, problems: Problems) -> bool:
     pairs = [(key, "end_of_life") for key in moments] + [("general_availability", key) for key in moments if key != "end_of_life"]
     wrong = [(first, last) for first, last in pairs if first in moments and last in moments and moments[first] > moments[last]]
     for first, last in wrong:
-        problems.say(f"`{first}` is later than `{last}`", tree.place, "the standard asks for the reverse; ask who made it")
+        problems.say(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
     return not wrong
 
 
@@ -123,7 +123,7 @@ def _day(tree: Table, key: str, problems: Problems) -> str | None:
         return NO_DAY
     found = _MOMENT.fullmatch(node.text)
     if found is None or not is_day(found[1]):
-        problems.say(f"`{key}` is no moment: `{node.text}`", node.place, "write for example 2024-06-30T23:59:59Z, or `tba`")
+        problems.say(f"`{key}` is not a timestamp: `{node.text}`", node.place, "write for example 2024-06-30T23:59:59Z, or `tba`")
         return None
     return found[1]
 

@@ -34,7 +34,7 @@ def render_html(packs: Iterable[Pack]) -> str:
     """Return packs as one page, with their tables as tables."""
     packs = list(packs)
     values = [pack_values(one) for one in packs]
-    title = values[0]["subject"] if len(values) == 1 else "The policies that are applied"
+    title = values[0]["subject"] if len(values) == 1 else "Support policies"
     return page(
         "authoring/packs_page.html.jinja",
         {**FILTERS, "issuer": issuer_name, "label": label, "tier": _tier, "day": day_in_words},

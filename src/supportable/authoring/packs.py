@@ -81,9 +81,9 @@ def policy_mutate(names: Sequence[str], packs: Sequence[Path | str]) -> tuple[st
     whole = True
     for pack in named_packs(names, packs):
         run = run_examples(pack, mutate=True)
-        lines += [f"{clause}: not noticed: {change}" for clause, change in run.survivors]
+        lines += [f"{clause}: not detected: {change}" for clause, change in run.survivors]
         total = run.caught + len(run.survivors)
-        lines.append(f"{pack.id}: {run.caught} of {total} mutants noticed ({100 * run.caught / total if total else 100:.1f} %)")
+        lines.append(f"{pack.id}: {run.caught} of {total} mutants detected ({100 * run.caught / total if total else 100:.1f} %)")
         whole = whole and not run.survivors
     return "\n".join(lines) + "\n", whole
 
@@ -96,14 +96,14 @@ def policy_coverage(document: str | None, source: Path, packs: Sequence[Path | s
     try:
         text = source.read_bytes().decode("utf-8", "replace")
     except OSError as error:
-        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", None, "name the text of the document") from None
+        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", None, "specify a file with the text of the document") from None
     wanted = document or source.stem
     loaded = whole_packs(packs, ())
     for pack in loaded:
         if wanted in [one.id for one in pack.documents]:
             rows = coverage(pack, wanted, text)
             if not rows:
-                raise UsageError(f"`{source}` holds no sentence", None, "name the text of the document")
+                raise UsageError(f"`{source}` contains no sentences", None, "specify a file with the text of the document")
             return packs_report.coverage(wanted, rows, width), all(row.is_covered for row in rows)
     check_documents([wanted], loaded)
     raise AssertionError("a document that no pack holds is refused above")

@@ -39,11 +39,11 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
         lines += ["", "Requires", *condition_lines(clause.requires, "  ")]
     if clause.caps is not None:
         tier = pack.tier(clause.caps)
-        lines += ["", "If it does not hold", *filled(f"{tier.level.word} is left ({tier.label})", width, 2, 2)]
+        lines += ["", "If it does not hold", *filled(f"the level drops to {tier.level.word} ({tier.label})", width, 2, 2)]
         lines += [
             "",
             "Digest",
-            *filled(f"{clause.digest}: a waiver of this clause names it, and comes up again when it is another", width, 2, 2),
+            *filled(f"{clause.digest}: a waiver of this clause records the digest, and must be reviewed when it changes", width, 2, 2),
         ]
     lines += _topic_lines(clause, pack, width)
     lines += ["", "Why", *filled(clause.why, width, 2, 2)] if clause.why else []
@@ -51,7 +51,7 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
         lines += [
             "",
             "Contradiction",
-            *filled(f"{other.clause} prevails where both apply ({other.rule.replace('-', ' ')}): {other.why}", width, 2, 2),
+            *filled(f"{other.clause} takes precedence where both apply ({other.rule.replace('-', ' ')}): {other.why}", width, 2, 2),
         ]
     if clause.kind == "duty":
         lines += [
@@ -100,7 +100,7 @@ def _matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str] | None) -> 
             text += f" ({'; '.join(one for one in told if one)})" if any(told) else ""
         lines += filled(text, width, 2, 6)
     unlisted = {2: "holds", 1: "is unknown", 0: "does not hold"}[int(matrix.unlisted)]
-    return [*lines, *filled(f"what is not listed {unlisted}", width, 2, 2)]
+    return [*lines, *filled(f"for combinations that are not listed, the condition {unlisted}", width, 2, 2)]
 
 
 def _written(node: object) -> str:
@@ -149,6 +149,6 @@ def coverage(document: str, rows: list[Covered], width: int) -> str:
         lines += wrap(by, width, initial_indent="    -> ", subsequent_indent="       ")
     covered, encoded = sum(row.is_covered for row in rows), sum(bool(row.encoded_by) for row in rows)
     share = 100 * covered / len(rows) if rows else 0.0
-    parts = f"{encoded} encoded, {covered - encoded} carry no rule, {len(rows) - covered} not encoded"
+    parts = f"{encoded} encoded, {covered - encoded} without a rule, {len(rows) - covered} not encoded"
     lines += ["", f"{document}: {share:.0f} % of {len(rows)} sentences ({parts})"]
     return "\n".join(lines) + "\n"

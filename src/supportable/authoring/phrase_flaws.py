@@ -21,8 +21,8 @@ def phrase_flaws(folder: str) -> Iterator[Flaw]:
                 yield Flaw(
                     severity=ERROR,
                     kind="phrase example fails",
-                    message=f"the phrase {'does not count' if wanted else 'counts'} in `{question}`",
-                    hint='see how it is read: supportable ask "..." --full',
+                    message=f"the phrase {'does not match' if wanted else 'matches'} `{question}`",
+                    hint='see how it is parsed: supportable ask "..." --full',
                     place=phrase.place,
                     clauses=(),
                 )

@@ -42,7 +42,7 @@ def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity:
             # Within a pack an older revision is cited on purpose, for what the newer one dropped.
             if day < newest and pack.id not in [one.id for at, one, _ in many if at == newest]:
                 message = f"`{document.id}` was read as of {day}; `{other.id}` cites the text of {newest} as `{newer.id}`"
-                hint = "read the newer text, mend what it changed, and name it in `revision`"
+                hint = "read the newer text, update the affected clauses, and set `revision`"
                 place = next((one.place for one in pack.clauses if one.citation.document == document.id), None)
                 yield pack.id, Flaw(severity=severity[pack.id], kind="newer revision known", message=message, hint=hint, place=place)
 
@@ -65,8 +65,8 @@ def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tu
     for pack in packs:
         read = max((one.retrieved for one in pack.documents), default="")
         if _DAY.fullmatch(pack.revision) and pack.revision < read:
-            message = f"the pack is of {pack.revision}, and a document of it was read on {read}"
-            hint = f"write `revision: {read}` or later: by it `policy update` knows what is newer"
+            message = f"the pack has the revision {pack.revision}, but one of its documents was retrieved on {read}"
+            hint = f"write `revision: {read}` or later: `policy update` uses it to find the newer pack"
             yield pack.id, Flaw(severity=severity[pack.id], kind="pack older than its documents", message=message, hint=hint)
 
 
@@ -81,10 +81,10 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
             wide = [product for product in _products(clause) if (pack.issuer, product) in telling]
             if declared and wide:
                 what = f"`{clause.id}` answers `{declared[0].id}` for every release of {name_of(_PRODUCT, wide[0])} together"
-                yield pack.id, _wide(severity[pack.id], what, "other tables tell the releases apart", clause)
+                yield pack.id, _wide(severity[pack.id], what, "other tables distinguish the releases", clause)
             elif answered and not declared:
                 for table, row, release in _wide_rows(clause, pack):
-                    what = f"row `{row.id}` of `{table.id}` says yes to {name_of(_RELEASE, release)}, which neither it nor its clause names"
+                    what = f"row `{row.id}` of `{table.id}` allows {name_of(_RELEASE, release)}, which neither the row nor its clause names"
                     yield pack.id, _wide(severity[pack.id], what, "", clause)
 
 
@@ -108,8 +108,8 @@ def _without_releases(question: Needed, packs: Sequence[Pack], severity: Mapping
             alone = next((one for one in asked if not any(_scope(*other, _deployment(one)) is TRUE for other in telling)), None)
             if alone is not None:
                 product, system = (name_of(field, str(alone[field])) for field in (_PRODUCT, _SYSTEM))
-                what = f"`{table.id}` says yes to {system} for every release of {product} together"
-                yield pack.id, _wide(severity[pack.id], what, "no other clause tells the releases apart there", clause)
+                what = f"`{table.id}` allows {system} for every release of {product} together"
+                yield pack.id, _wide(severity[pack.id], what, "no other clause distinguishes the releases on that system", clause)
 
 
 def _newest(product: Value) -> str:
@@ -121,7 +121,7 @@ def _scope(clause: Clause, pack: Pack, made: Deployment) -> Truth:
 
 
 def _wide(severity: str, what: str, why: str, clause: Clause) -> Flaw:
-    hint = "name the releases that the document names; what it says of all together is no support for each"
+    hint = "list the releases that the document names; a statement about the product as a whole does not cover each release"
     message = f"{what}, and {why}" if why else what
     return Flaw(
         severity=severity, kind="table used beyond what it says", message=message, hint=hint, place=clause.place, clauses=(clause.id,)

@@ -34,8 +34,8 @@ _EXACTLY = frozenset(
 
 
 _SAYS = {
-    "release not covered": "`{}`, and whatever else asks the same, says nothing of {}, in support on that day",
-    "release in no table": "neither the table of `{}` nor another one on the same subject names {}, in support on that day",
+    "release not covered": "neither `{}` nor any other clause on the same subject covers {}, in support on that date",
+    "release in no table": "neither the table of `{}` nor any other on the same subject lists {}, in support on that date",
 }
 
 
@@ -80,7 +80,7 @@ def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity:
 def _flaw(severity: str, kind: str, clause: Clause, field: str, releases: Sequence[str]) -> Flaw:
     names = ", ".join(name_of(field, one) for one in releases)
     message = _SAYS[kind].format(clause.id, names)
-    hint = "read the newest revision of the document, or say in `upkeep.yaml` what was looked for and not found"
+    hint = "read the newest revision of the document, or record the unsuccessful search in `upkeep.yaml`"
     return Flaw(severity=severity, kind=kind, message=message, hint=hint, place=clause.place, clauses=(clause.id,))
 
 

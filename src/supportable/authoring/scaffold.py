@@ -71,13 +71,13 @@ def _head(about: About) -> str:
     lines = [
         f"pack: {_quoted(about.pack)}",
         f"issuer: {given(about.issuer, 'who published the document, one word in lower case')}",
-        f"subject: {given('', 'what the pack is about, in a sentence')}",
+        f"subject: {given('', 'what the pack is about, in one sentence')}",
         f"revision: {_quoted(about.retrieved)}",
         "tiers:",
-        "  # The issuer's own grades, best first; each maps to full, limited or unsupported. Add those that the document knows.",
-        f"  - id: supported\n    label: {given('', 'the words of the document for the best grade')}\n    level: full",
+        "  # The issuer's own grades, best first; each maps to full, limited or unsupported. Add any others that the document has.",
+        f"  - id: supported\n    label: {given('', 'the wording of the document for the best grade')}\n    level: full",
         f"    why: {given('', 'why this label means full support')}",
-        f"  - id: not-supported\n    label: {given('', 'the words of the document for no support')}\n    level: unsupported",
+        f"  - id: not-supported\n    label: {given('', 'the wording of the document for no support')}\n    level: unsupported",
         f"    why: {given('', 'why this label means no support')}",
         "documents:",
         f"  - id: {_quoted(about.document)}",
@@ -106,8 +106,8 @@ def _quoted(text: str) -> str:
 
 _LIST = """\
 # The sentences of DOCUMENT in their order: the hash of each, and its first words.
-# Each is done when its hash stands in `sentences` of a clause or of a row of a table, or in `no_rule` with the reason.
-# `supportable policy lint FOLDER` counts those that are left. Words are shown for you to find the place; do not publish another's text.
+# A sentence is done when its hash is in the `sentences` of a clause or table row, or in `no_rule` with a reason.
+# `supportable policy lint FOLDER` counts the rest. The words help you find the sentence; do not publish other people's text.
 """
 _CLAUSES = """\
 document: DOCUMENT
@@ -117,7 +117,7 @@ applies: always
 
 clauses: []
 
-# Replace `clauses: []` by clauses of this form (docs/language.md has all forms):
+# Replace `clauses: []` with clauses of this form (docs/language.md has all forms):
 #
 # clauses:
 #   - id: PREFIX.two-nodes
@@ -127,7 +127,7 @@ clauses: []
 #     words: a cluster of two or more nodes            # at most twelve words of the document
 #     sentences: [HASH]                                # from the list in `sentences/`
 #     requires: {count: {nodes: {at_least: 2}}}
-#     caps: not-supported                              # the tier that is left when it does not hold
+#     caps: not-supported                              # the tier that applies if it does not hold
 #     why: Section 2.1 excludes single nodes.
 #     asked:                                           # example questions, for search
 #       - Is a single-node cluster supported?
@@ -180,11 +180,11 @@ def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
     ]
     marked = [name for name, text in texts if text.startswith(TO_DO)]
     if marked:
-        found.append(f"write in `pack.yaml`: {', '.join(marked)}")
+        found.append(f"fill in `pack.yaml`: {', '.join(marked)}")
     known = {one.id for one in pack.documents}
     for left in left_over(pack, lists):
         if left.document not in known:
-            found.append(f"`sentences/{left.document}.txt` is of no document of the pack; rename it or drop it")
+            found.append(f"`sentences/{left.document}.txt` does not match any document of the pack; rename or remove it")
         elif left.sentences:
             one = left.sentences[0]
             first = f"the next is {one.hash}" + (f' "{one.words}"' if one.words else "")

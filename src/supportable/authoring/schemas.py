@@ -54,8 +54,8 @@ def pack_schema() -> Schema:
     return {
         "$schema": DIALECT,
         "$id": "urn:supportable:pack:1",
-        "title": "A file of a pack of `supportable`",
-        "description": "The first key tells which: `pack:` in pack.yaml, `document:` in clauses/*.yaml, `matrix:` in matrices/*.yaml.",
+        "title": "A file of a `supportable` pack",
+        "description": "Identified by its first key: `pack:` in pack.yaml, `document:` in clauses/*.yaml, `matrix:` in matrices/*.yaml.",
         "type": "object",
         # One branch an editor can choose by the first key, so that it shows the errors of that branch only.
         "if": {"required": ["pack"]},
@@ -143,10 +143,10 @@ def _head() -> Schema:
     document |= {"effective": _PERIOD, "retrieved": _DATE, "confidence": {"enum": list(CONFIDENCES)}}
     document["note"] = SCALAR
     document["procedure"] = {**WORD, "description": "the headline for the support procedure that the document describes"}
-    document["replaced"] = {**_DATE, "description": "when its issuer replaced it by a text that could not be read"}
+    document["replaced"] = {**_DATE, "description": "when its issuer replaced it with a text that could not be read"}
     needed = ("id", "title", "address", "revision", "retrieved", "confidence")
     properties: Schema = {"pack": WORD, "issuer": WORD, "subject": WORD, "revision": WORD}
-    properties["life_cycle"] = {"type": "boolean", "description": "whether the clauses say when support ends"}
+    properties["life_cycle"] = {"type": "boolean", "description": "whether the clauses give end-of-support dates"}
     meaning = {
         **list_of(closed_object(means, ("party", "modality", "act"))),
         "description": "what the grade means for the parties of a case",
@@ -192,7 +192,7 @@ def _clauses() -> Schema:
         "document": WORD,
         "applies": {"$ref": "#/$defs/condition", "description": "what the whole document is about; the clauses add to it"},
         "clauses": list_of({"$ref": "#/$defs/clause"}),
-        "no_rule": {**list_of(no_rule), "description": "the sentences that carry no rule, each with the reason"},
+        "no_rule": {**list_of(no_rule), "description": "the sentences that contain no rule, each with the reason"},
     }
     return closed_object(properties, ("document", "clauses"))
 
@@ -205,17 +205,17 @@ def _clause() -> Schema:
     examples = {kind: list_of({"$ref": "#/$defs/example"}) for kind in ("holds", "fails", "unknown", "not-applicable")}
     properties: Schema = {
         "id": WORD, "kind": {"enum": list(KINDS)}, "applies": condition, "requires": condition,
-        "caps": {**WORD, "description": "the tier that remains when the clause does not hold"},
-        "says": {**WORD, "description": "what the document says, in own words"}, "why": SCALAR, "section": WORD,
+        "caps": {**WORD, "description": "the tier that applies if the clause does not hold"},
+        "says": {**WORD, "description": "what the document says, in your own words"}, "why": SCALAR, "section": WORD,
         "words": {**WORD, "description": "at most twelve words of the document"}, "sentences": _TEXTS,
         "confidence": {"enum": list(CONFIDENCES)}, "party": {"enum": list(PARTIES)}, "modality": {"enum": list(MODALITIES)},
         "act": SCALAR, "layer": SCALAR, "when": cases, "until": cases, "documents": _TEXTS,
         "yields_to": list_of(closed_object(prevails, tuple(prevails))), "effective": _PERIOD, "examples": closed_object(examples),
-        "failed": {**WORD, "description": "the problem where the requirement fails, with places for values"},
+        "failed": {**WORD, "description": "the problem if the requirement fails, with placeholders for values"},
         "fix": {**WORD, "description": "how to fix it, with commands where the platform's documents give them"}, "answers": _TEXTS,
         "offer": closed_object({"name": WORD, "lifts": _TEXTS, "bought": condition, "included": WORD}, ("name", "lifts", "bought")),
         "stance": {"enum": list(STANCES), "description": "the label beside the rule in search results"},
-        "asked": {**_TEXTS, "description": "example questions that this clause answers, in the words of those who ask"},
+        "asked": {**_TEXTS, "description": "example questions that this clause answers, as users would ask them"},
         "component": {**_TEXTS, "description": "the kinds of third-party component that it is about"}, "act_aliases": _TEXTS,
         "level_words": {**WORD, "description": "a quotation that sets the level, where `words` does not"},
         "evaluated_by": {**_TEXTS, "description": "the clauses that evaluate what this statement restates"},

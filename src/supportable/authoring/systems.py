@@ -62,27 +62,27 @@ class Outcome(NamedTuple):
             return " ".join(self.answer.not_covered)
         if self.decided or not self.answer.questions:
             return self.answer.headline
-        return f"Waits for: {self.answer.questions[0].text}"
+        return f"More information needed: {self.answer.questions[0].text}"
 
 
 def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
     """Return the systems that a file lists; what is wrong with them goes into `problems`."""
     written = tree.get("systems") if isinstance(tree, Table) else None
     if not isinstance(written, Items):
-        problems.say("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` each, with `facts:`")
+        problems.say("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
         return ()
     systems: dict[str, System] = {}
     for entry in written.items:
         if not isinstance(entry, Table):
-            problems.say("a system is a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
+            problems.say("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
             continue
         known_keys(entry, ("system", "day", "facts"), problems)
         name, facts = needed(entry, "system", problems), entry.get("facts")
         day = needed(entry, "day", problems) if entry.get("day") is not None else None
         if day is not None and not is_day(day.text):
-            problems.say(f"`{day.text}` is not a day", day.place, "write year-month-day, for example 2026-01-31")
+            problems.say(f"`{day.text}` is not a date", day.place, "write YYYY-MM-DD, for example 2026-01-31")
         if name is not None and name.text in systems:
-            problems.say(f"two systems are called `{name.text}`", name.place, "say in the name what tells them apart")
+            problems.say(f"two systems are called `{name.text}`", name.place, "give them distinct names")
         try:
             deployment = example_deployment(Example("system", facts, place_of(entry, "facts")))
         except DeploymentFileError as error:

@@ -19,7 +19,7 @@ _WORDS = {
     LIMITED: "limited support",
     NOT_SUPPORTED: "not supported",
     NOT_COVERED: "not covered",
-    OPEN: "open",
+    OPEN: "more info needed",
 }
 _LABEL = max(map(len, _WORDS.values())) + 2
 
@@ -30,8 +30,8 @@ def summary(found: Sequence[Outcome]) -> str:
     waiting = sum(one.answer.status == OPEN for one in found)
     missing = sum(one.unexplained for one in found)
     looked = len(found) - decided - waiting - missing
-    parts = [f"{decided} decided", f"{looked} not covered by any document that could be found", f"{waiting} waiting for a fact"]
-    parts += [f"{missing} not covered, and nobody has looked for a document"] if missing else []
+    parts = [f"{decided} decided", f"{looked} not covered by any document that could be found", f"{waiting} in need of more information"]
+    parts += [f"{missing} not covered, with no recorded search for a document"] if missing else []
     return f"{counted(len(found), 'typical system')}: {', '.join(parts)}."
 
 

@@ -108,8 +108,8 @@ def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
             found.setdefault(key, flaw)
     for name, repeats in standing.items():
         if all(repeats):
-            message = f"row `{name}` says nothing that other rows do not say"
-            flaw = _flaw(ERROR, "table row repeats", matrix, place, message, "drop it, or mend its cells")
+            message = f"row `{name}` is redundant with other rows"
+            flaw = _flaw(ERROR, "table row repeats", matrix, place, message, "remove it, or fix its cells")
             found.setdefault(("repeats", name), flaw)
     return list(found.values())
 
@@ -151,13 +151,13 @@ def _of_pairs(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
                 continue
             facts = grid.facts(common)
             if _within(one, other):
-                message = f"row `{listed.id}` lists nothing: row `{out.id}` rules out all of it"
+                message = f"row `{listed.id}` has no effect: row `{out.id}` rules out all of it"
                 flaw = _flaw(
                     ERROR, "table rows contradict", table, place, message, "keep one of them, or narrow the one that rules out", facts
                 )
             else:
-                message = f"row `{listed.id}` lists, and row `{out.id}` rules out, the same combination; what is ruled out wins"
-                flaw = _flaw(NOTE, "table rows overlap", table, place, message, "narrow one of them if that is not meant", facts)
+                message = f"row `{listed.id}` lists, and row `{out.id}` rules out, the same combination; ruling out takes precedence"
+                flaw = _flaw(NOTE, "table rows overlap", table, place, message, "narrow one of them if that is not intended", facts)
             yield ("pair", listed.id, out.id), flaw
 
 
@@ -181,7 +181,7 @@ def _holes(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
             if rest is not None:
                 facts = grid.facts(rest)
                 value = next(value for (name, _), value in facts if name == column)
-                message = f"rows `{low.id}` and `{high.id}` leave out `{column}` {value}, which lies between them"
+                message = f"rows `{low.id}` and `{high.id}` omit `{column}` {value}, which lies between them"
                 yield (
                     ("hole", low.id, high.id, column),
                     _flaw(NOTE, "table has a hole", table, place, message, "add a row for it if the document lists it", facts),

@@ -51,4 +51,4 @@ def unread_topics(topics: Iterable[str], packs: Iterable[Pack]) -> list[str]:
 def unread_flaw(topic: str) -> Flaw:
     """Return the note about a topic that no rule reads."""
     message = f"no rule reads the topic `{topic.removeprefix(USES)}`, so a deployment that uses it is never covered"
-    return Flaw(NOTE, UNREAD, message, "add a rule to `topics/*.yaml` if a document speaks of it")
+    return Flaw(NOTE, UNREAD, message, "add a rule to `topics/*.yaml` if a document mentions it")

@@ -19,7 +19,7 @@ from supportable.evidence.bundles import Member, open_bundle
 from supportable.facts.dates import day_after
 from supportable.pages.words import counted
 from supportable.policy.clauses import Pack
-from supportable.policy.pack_files import PARTS, SHIPPED, Files, revision_in, revision_of
+from supportable.policy.pack_files import PARTS, SHIPPED, Files, newer_than_shipped, revision_in, revision_of
 from supportable.policy.pack_writing import write_folder
 from supportable.policy.packs import load_pack, parse_files
 from supportable.policy.updates import RECEIPT, is_signed, readable_folder, receipt, set_aside
@@ -42,13 +42,13 @@ def update_packs(source: Path, folder: Path, *, today: str, signed_by: str = "")
     lines = [line for name, pack in loaded.items() for line in change_lines(before[name], pack)]
     if left := [name for name in offered if name not in newer]:
         names = f": {', '.join(left)}" if len(left) <= 5 else ""
-        lines.append(f"{counted(len(left), 'pack')} left, because the revision here is as new or newer{names}")
+        lines.append(f"{counted(len(left), 'pack')} skipped, because the installed revision is the same or newer{names}")
     if newer:
         packs = {pack.parent.name: files_of(pack.parent, RECEIPT) for pack in sorted(installed.glob("*/pack.yaml"))}
         for name, files in newer.items():
             packs[name] = {**files, **({RECEIPT: receipt(_parts(name, files), signed_by)} if signed_by else {})}
         write_folder(folder, {f"{name}/{part}": data for name, files in packs.items() for part, data in files.items()}, replace=True)
-        lines.append(f"{counted(len(newer), 'pack')} brought up to date; `supportable policy update --undo` goes back to those that ship")
+        lines.append(f"{counted(len(newer), 'pack')} updated; `supportable policy update --undo` restores the built-in packs")
         lines += [] if signed_by else [_UNSIGNED]
     return "\n".join(lines) + "\n"
 
@@ -92,7 +92,7 @@ def undo_updates(folder: Path) -> str:
     """Remove all installed updates, so that the packs that ship count again."""
     installed = readable_folder(folder)
     if not installed.is_dir():
-        return "there are no updates; the packs that ship are in use\n"
+        return "no updates are installed; the built-in packs are in use\n"
     names = sorted(pack.parent.name for pack in installed.glob("*/pack.yaml"))
     try:
         for leftover in filter(Path.exists, (set_aside(folder), folder)):
@@ -102,7 +102,7 @@ def undo_updates(folder: Path) -> str:
             shutil.rmtree(leftover.rename(doomed))
     except OSError as error:
         raise SupportableError(f"`{folder}` cannot be removed: {reason_of(error)}", None, "remove it by hand") from None
-    return f"removed {', '.join(names) or 'an empty folder'}; the packs that ship are in use\n"
+    return f"removed {', '.join(names) or 'an empty folder'}; the built-in packs are in use\n"
 
 
 def _packs_in(source: Path) -> dict[str, dict[str, bytes]]:
@@ -118,15 +118,15 @@ def _packs_in(source: Path) -> dict[str, dict[str, bytes]]:
     places = [one for one in places if one.parent.name == "packs"] or places
     if not places:
         why = next((f": {reason}" for reason in unread.values()), "")
-        hint = "name a release of supportable (its .whl), an archive or a folder with packs"
-        raise UsageError(f"`{source}` holds no pack{why}", None, hint)
+        hint = "specify a release of supportable (its .whl), an archive or a folder with packs"
+        raise UsageError(f"`{source}` contains no pack{why}", None, hint)
     found: dict[str, dict[str, bytes]] = {}
     for place in places:
         if place.name in found:
-            raise UsageError(f"`{source}` holds two packs `{place.name}`", None, "name a file that has each pack once")
+            raise UsageError(f"`{source}` contains two packs named `{place.name}`", None, "specify a source that contains each pack once")
         damaged = next((f"{path}: {reason}" for path, reason in unread.items() if place in (path, *path.parents)), None)
         if damaged is not None:
-            raise SupportableError(f"a part of the pack `{place.name}` was not read: {damaged}", None, "fetch the file again")
+            raise SupportableError(f"a part of the pack `{place.name}` could not be read: {damaged}", None, "fetch the file again")
         parts = {path.relative_to(place): data for path, data in members.items() if place in path.parents}
         found[place.name] = {str(path): data for path, data in sorted(parts.items()) if any(_matches(path, one) for one in _PARTS)}
     return found
@@ -151,14 +151,14 @@ def _understood(name: str, files: PackFiles) -> Pack:
     if not problems:
         return pack
     # A newer copy of a pack that ships says so first; what it says that is not understood comes after.
-    told = [one for one in problems if "does not understand the pack" not in one.message]
+    told = [one for one in problems if one not in newer_than_shipped(_parts(name, files), name)]
     unknown = [one for one in told if one.hint != STALE_EXAMPLE]
     if unknown:
-        what = f"this version of supportable does not understand the pack `{name}`"
-        hint = "install a newer version of supportable, which brings its packs along"
+        what = f"this version of supportable cannot load the pack `{name}`"
+        hint = "install a newer version of supportable, which includes newer packs"
     else:
-        what = f"the pack `{name}` does not agree with its own examples"
-        hint = f"{STALE_EXAMPLE}, or ask who made the pack; `supportable policy lint FOLDER` lists all"
+        what = f"the pack `{name}` fails its own examples"
+        hint = f"{STALE_EXAMPLE}, or contact the pack's author; `supportable policy lint FOLDER` lists all problems"
     first, more = (unknown or told)[0], f" (and {len(told) - 1} more)" if len(told) > 1 else ""
     raise SupportableError(f"{what}: {first.message}{more}", first.place or Place(name), f"{hint}; nothing was changed")
 

@@ -83,7 +83,7 @@ def _flaw(issuer: str, alike: Sequence[Start], core: Sequence[Clause], day: str)
     )
 
 
-_HINT = "right where the issuer has ended support; otherwise look at the clauses named"
+_HINT = "expected if the issuer has ended support; otherwise check the listed clauses"
 
 
 def _core(against: Sequence[Clause], also: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int) -> list[Clause]:

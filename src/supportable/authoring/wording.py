@@ -36,7 +36,7 @@ def wording_flaws(pack: Pack, severity: str) -> Iterator[Flaw]:
     for clause in pack.clauses:
         if clause.kind == "statement" and clause.id not in evaluated and _forbids(clause):
             hint = "make it a requirement, add a topic rule, name what evaluates it in `evaluated_by`, or give a step `stance: process`"
-            message = f"`{clause.id}` forbids or requires something, and nothing evaluates it"
+            message = f"`{clause.id}` forbids or requires something, but nothing evaluates it"
             yield Flaw(severity, NOT_EVALUATED, message, hint, clause.place, (clause.id,))
         elif problem := _against_wording(clause, pack, lowers=clause.id in lowering):
             hint = "change `kind` or `caps`, or quote the words that set the level in `words` or `level_words`"
@@ -50,8 +50,11 @@ def unknown_evaluators(packs: Sequence[Pack]) -> Iterator[tuple[str, Flaw]]:
     for pack in packs:
         for clause in pack.clauses:
             for name in (name for name in clause.evaluated_by if name not in known):
-                message = f"`{clause.id}` has `{name}` in `evaluated_by`, and no evaluated clause has that id"
-                yield pack.id, Flaw(ERROR, NOT_EVALUATED, message, near(name, known, "name a requirement"), clause.place, (clause.id,))
+                message = f"`{clause.id}` has `{name}` in `evaluated_by`, but no evaluated clause has that id"
+                yield (
+                    pack.id,
+                    Flaw(ERROR, NOT_EVALUATED, message, near(name, known, "use the id of a requirement"), clause.place, (clause.id,)),
+                )
 
 
 def _plain(text: str) -> str:
@@ -70,15 +73,15 @@ def _against_wording(clause: Clause, pack: Pack, *, lowers: bool) -> str:
     quoted = _plain(clause.level_words or clause.citation.words)
     binding = _NO_SUPPORT.search(quoted) or _MUST.search(quoted)
     if clause.kind == "recommendation":
-        return "is a recommendation, and its quotation is binding" if binding and not _ADVICE.search(quoted) else ""
+        return "is a recommendation, but its quotation is binding" if binding and not _ADVICE.search(quoted) else ""
     if (clause.caps or lowers) and _ADVICE.search(quoted) and not binding:
-        return "lowers the level, and its quotation is advice"
+        return "lowers the level, but its quotation is advice"
     if clause.caps is None or pack.life_cycle or _names_grade(quoted, pack.tier(clause.caps)):
         return ""
     if pack.tier(clause.caps).level is Level.LIMITED:
-        return 'leaves limited support, and its quotation says "not supported"' if _NO_SUPPORT.search(quoted) else ""
+        return 'caps at limited support, but its quotation says "not supported"' if _NO_SUPPORT.search(quoted) else ""
     is_list = matrices_read(clause) and not _MUST.search(quoted)
-    return "" if is_list or _OF_SUPPORT.search(quoted) else "ends support, and its quotation does not say so"
+    return "" if is_list or _OF_SUPPORT.search(quoted) else "ends support, but its quotation does not say so"
 
 
 def _names_grade(quoted: str, tier: Tier) -> bool:

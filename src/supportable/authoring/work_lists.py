@@ -51,4 +51,4 @@ def _read(path: Path) -> bytes:
     try:
         return path.read_bytes()
     except OSError as error:
-        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "mend it or remove it") from None
+        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "fix or remove the file") from None

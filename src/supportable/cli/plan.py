@@ -30,41 +30,43 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     from supportable.plan.make import FORMATS
 
     parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence of one deployment, as for `check`")
-    parser.add_argument("--to", metavar="LEVEL", default="full", help="the level to reach: full or limited (default: full)")
+    parser.add_argument("--to", metavar="LEVEL", default="full", help="the support level to reach: full or limited (default: full)")
     parser.add_argument(
         "--issuer",
         type=named.issuer,
         action="append",
         default=[],
         metavar="NAME",
-        help="reach it for this issuer (repeatable; default: all)",
+        help="plan for this vendor only (repeatable; default: all)",
     )
     parser.add_argument("--keep", action="append", default=[], metavar="FIELD", help="do not change this field (repeatable)")
     parser.add_argument(
-        "--allow", action="append", default=[], metavar="FIELD=VALUES", help="let this field take these values only, separated by commas"
+        "--allow", action="append", default=[], metavar="FIELD=VALUES", help="restrict this field to these comma-separated values"
     )
     parser.add_argument(
-        "--want", action="append", default=[], metavar="FIELD=VALUES", help="bring this field to one of these values, whatever the level"
+        "--want", action="append", default=[], metavar="FIELD=VALUES", help="require one of these values for this field, at any level"
     )
-    parser.add_argument("--cost", metavar="FILE", help="a model of changes and prices of your own, over the one that ships")
-    parser.add_argument("--certain", action="store_true", help="leave nothing to chance that often is not as usual")
+    parser.add_argument("--cost", metavar="FILE", help="your own cost model, which overrides parts of the default one")
+    parser.add_argument("--certain", action="store_true", help="add steps for settings whose assumed values are often wrong")
     parser.add_argument(
-        "--until", metavar="DATE", default="", help="the last day on which what the plan leads to is supported (default: three years on)"
+        "--until", metavar="DATE", default="", help="the date until which the result must stay supported (default: in three years)"
     )
-    parser.add_argument("--full", action="store_true", help="every reason: the clauses that ask for a step, its cost, what else would do")
-    parser.add_argument("--path", action="store_true", help="the order of the steps, too, with every deployment on the way judged")
-    parser.add_argument("--out-at-once", metavar="N", help="with --path: so many nodes are out at a time at most (default: one in eight)")
-    parser.add_argument("--apply-to", metavar="FILE", help="show what the plan changes in this deployment file, and change it")
+    parser.add_argument("--full", action="store_true", help="also show sources, the rules behind each step, costs and alternatives")
+    parser.add_argument("--path", action="store_true", help="also show the rollout order, with the support status after each step")
+    parser.add_argument(
+        "--out-at-once", metavar="N", help="with --path: the most nodes that may be offline at once (default: one in eight)"
+    )
+    parser.add_argument("--apply-to", metavar="FILE", help="show the changes to this deployment file and offer to write them")
     parser.add_argument("--yes", action="store_true", help="with --apply-to: write without asking")
     question_arguments(parser)
-    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"what to print: {', '.join(FORMATS)} (default: text)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
     parser.add_argument(
         "-o",
         "--output",
         action="append",
         default=[],
         metavar="FILE",
-        help="also write FILE, its format by its ending, or FORMAT:FILE (repeatable)",
+        help="also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)",
     )
 
 
@@ -76,7 +78,7 @@ def run(options: argparse.Namespace) -> int:
     from supportable.policy.clauses import Level
 
     question = question_of(options)
-    one_of(options.to, _LEVELS, "level to plan for")
+    one_of(options.to, _LEVELS, "target level")
     one_of(options.format, make.FORMATS, "format")
     outputs = [output(one, _BY_SUFFIX) for one in options.output]
     keep = tuple(make.field_named(one) for one in options.keep)
@@ -127,7 +129,7 @@ def _begin_with(headline: str, form: str) -> None:
 
 def _until(text: str, as_of: str) -> str:
     if text and not (is_day(text) and text > as_of):
-        raise UsageError(f"`--until {text}` is not a day after {as_of}", None, "write it as `2030-12-31`")
+        raise UsageError(f"`--until {text}` is not a date after {as_of}", None, "use the form `2030-12-31`")
     return text
 
 
@@ -136,9 +138,9 @@ def _at_once(options: argparse.Namespace) -> int | None:
     if text is None:
         return None
     if not options.path:
-        raise UsageError("`--out-at-once` is for a path", None, "add `--path`")
+        raise UsageError("`--out-at-once` requires `--path`", None, "add `--path`")
     if not (text.isascii() and text.isdigit() and 1 <= int(text[:6]) <= 999):
-        raise UsageError(f"`{text}` is not a number of nodes", None, "write a number from 1 on, for example `--out-at-once 2`")
+        raise UsageError(f"`{text}` is not a number of nodes", None, "use a number from 1 to 999, for example `--out-at-once 2`")
     return int(text)
 
 
@@ -147,13 +149,13 @@ def _apply(planned: Planned, path: Path, sure: bool) -> None:
 
     way, deployment = planned.plan.ways[0], planned.plan.deployment
     made = apply.applied(planned, path)
-    print_report("\n" + (made.difference(colour()) or f"`{path}` says all that already\n"))
+    print_report("\n" + (made.difference(colour()) or f"`{path}` already has these changes\n"))
     for line in apply.to_be_looked_at(way, deployment):
         print_report(f"{line}\n")
     if made.new == made.old:
         return
     if not sure and (not sys.stdin.isatty() or hear(f"write `{path}`? [y/N] ").strip().lower() not in ("y", "yes")):
-        print_report(f"nothing was written to `{path}`; `--yes` writes it\n")
+        print_report(f"nothing was written to `{path}`; use `--yes` to write it")
         return
     apply.save(made)
     print_report(f"`{path}` was written\n")

@@ -25,25 +25,21 @@ def commands() -> Mapping[str, Command]:
         "list": Command("list the packs and their documents", _pack_argument, _list),
         "show": Command("show packs: their tiers, and their clauses by document", _show_arguments, _show),
         "lint": Command("check packs: examples, tables, dead clauses, contradictions", _lint_arguments, _lint),
-        "mutate": Command("count the small changes of requirements that examples notice", _packs_arguments, _mutate),
+        "mutate": Command("test the examples by making small changes to the requirements", _packs_arguments, _mutate),
         "coverage": Command(
-            "show which sentences of a document are encoded, or how typical systems come out", _coverage_arguments, _coverage
+            "show which sentences of a document are encoded, or the results for typical systems", _coverage_arguments, _coverage
         ),
-        "freshness": Command("compare the texts that clauses cite with clones of their repositories", _freshness_arguments, _freshness),
-        "gaps": Command("find deployments for which nobody has to answer", _gaps_arguments, _gaps),
-        "diff": Command("say what changed between two packs, and for whom", _diff_arguments, _diff),
-        "table": Command("print a table of the documents that the packs hold, in Markdown", _table_arguments, _table),
+        "freshness": Command("check cited documents for changes, using clones of their repositories", _freshness_arguments, _freshness),
+        "gaps": Command("find deployments for which no vendor is responsible", _gaps_arguments, _gaps),
+        "diff": Command("compare two packs and show which deployments are affected", _diff_arguments, _diff),
+        "table": Command("print a table of the documents in the packs, in Markdown", _table_arguments, _table),
         "new": Command("start a pack from the text of a document", _new_arguments, _new),
-        "import-dates": Command(
-            "make a pack of life-cycle dates from files of endoflife.date or OpenEoX", _import_arguments, _import_dates
-        ),
-        "export-dates": Command(
-            "write the life cycles of an imported pack as documents of OpenEoX Core 1.0", _export_arguments, _export_dates
-        ),
-        "import-catalogue": Command("make a pack of a catalogue of hardware or certified parts", _catalogue_arguments, _import_catalogue),
+        "import-dates": Command("create a life-cycle pack from endoflife.date or OpenEoX files", _import_arguments, _import_dates),
+        "export-dates": Command("export an imported life-cycle pack as OpenEoX Core 1.0 documents", _export_arguments, _export_dates),
+        "import-catalogue": Command("create a pack from a hardware or certification catalogue", _catalogue_arguments, _import_catalogue),
         "update": policy_feeds.UPDATE,
         "publish": policy_feeds.PUBLISH,
-        "schema": Command("print a JSON Schema: deployment, pack, verdict or packet", _schema_arguments, _schema),
+        "schema": Command("print the JSON Schema of a file or output format", _schema_arguments, _schema),
     }
 
 
@@ -52,7 +48,7 @@ def _pack_argument(parser: argparse.ArgumentParser) -> None:
 
 
 def _packs_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("names", metavar="PACK", nargs="*", help="a pack that ships, or the folder of a pack (default: all that ship)")
+    parser.add_argument("names", metavar="PACK", nargs="*", help="a built-in pack or a pack folder (default: all built-in packs)")
     _pack_argument(parser)
 
 
@@ -63,7 +59,7 @@ def _list(options: argparse.Namespace) -> int:
 
 def _show_arguments(parser: argparse.ArgumentParser) -> None:
     _packs_arguments(parser)
-    parser.add_argument("--format", metavar="FORMAT", default="text", help="what to print: text, json, html (default: text)")
+    parser.add_argument("--format", metavar="FORMAT", default="text", help="output format: text, json, html (default: text)")
 
 
 def _show(options: argparse.Namespace) -> int:
@@ -74,21 +70,21 @@ def _show(options: argparse.Namespace) -> int:
 
 def _lint_arguments(parser: argparse.ArgumentParser) -> None:
     _packs_arguments(parser)
-    parser.add_argument("--notes", action="store_true", help="show notes too: what a reader should know, and is no error")
+    parser.add_argument("--notes", action="store_true", help="also show notes, which are not errors")
     parser.add_argument(
-        "--deep", action="store_true", help="also compare the documents of each issuer with each other, and look for ways to the best tier"
+        "--deep", action="store_true", help="also cross-check each issuer's documents, and check that the best tier is reachable"
     )
     parser.add_argument(
-        "--dead-ends", action="store_true", help="also look for supported deployments that nothing leads on from before their support ends"
+        "--dead-ends", action="store_true", help="also find supported deployments that have no upgrade path when their support ends"
     )
     parser.add_argument(
-        "--as-of", metavar="DATE", help="with --deep, --dead-ends or --notes: of what is in force on this day (default: today)"
+        "--as-of", metavar="DATE", help="with --deep, --dead-ends or --notes: use the rules in effect on this date (default: today)"
     )
     _witness_arguments(parser)
 
 
 def _witness_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--witnesses", metavar="DIR", help="also write there the deployment file that shows each")
+    parser.add_argument("--witnesses", metavar="DIR", help="write an example deployment file for each finding to DIR")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text or json (default: text)")
 
 
@@ -121,7 +117,7 @@ def _mutate(options: argparse.Namespace) -> int:
 def _coverage_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("document", metavar="DOCUMENT", nargs="?", help="the id of the document (default: the name of the file)")
     parser.add_argument("--source", metavar="FILE", help="the text of the document")
-    parser.add_argument("--systems", action="store_true", help="show how typical systems come out instead")
+    parser.add_argument("--systems", action="store_true", help="show the results for typical systems instead")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="with --systems: text or json (default: text)")
     _pack_argument(parser)
 
@@ -132,14 +128,12 @@ def _coverage(options: argparse.Namespace) -> int:
         from supportable.authoring.keeping import systems_coverage
 
         if options.document or options.source:
-            raise UsageError("`--systems` asks about no document", None, "leave out the document and `--source`")
+            raise UsageError("`--systems` does not take a document", None, "omit the document and `--source`")
         text, whole = systems_coverage(options.pack, options.format, width(), cache_folder(os.environ))
         print_report(text)
         return MET if whole else NOT_MET
     if not options.source:
-        raise UsageError(
-            "no text of the document was given", None, "name it with `--source FILE`; `--systems` shows how typical systems come out"
-        )
+        raise UsageError("no document text given", None, "specify it with `--source FILE`, or use `--systems` for typical systems")
     text, whole = policies.policy_coverage(options.document, Path(options.source), options.pack, width())
     print_report(text)
     return MET if whole else NOT_MET
@@ -148,7 +142,7 @@ def _coverage(options: argparse.Namespace) -> int:
 def _freshness_arguments(parser: argparse.ArgumentParser) -> None:
     _packs_arguments(parser)
     parser.add_argument(
-        "--sources", metavar="FOLDER", help="the folder with clones of the repositories; without it, the clones to make are listed"
+        "--sources", metavar="FOLDER", help="the folder with clones of the repositories; without it, the clone commands are listed"
     )
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text or json (default: text)")
 
@@ -166,9 +160,9 @@ def _freshness(options: argparse.Namespace) -> int:
 def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("names", nargs="*", help=argparse.SUPPRESS)
     parser.add_argument(
-        "--document", type=named.document, action="append", default=[], metavar="ID", help="only of this document (repeatable)"
+        "--document", type=named.document, action="append", default=[], metavar="ID", help="use only this document (repeatable)"
     )
-    parser.add_argument("--as-of", metavar="DATE", help="of what is in force on this day (default: today)")
+    parser.add_argument("--as-of", metavar="DATE", help="use the rules in effect on this date (default: today)")
     _witness_arguments(parser)
     _pack_argument(parser)
 
@@ -176,7 +170,7 @@ def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
 def _gaps(options: argparse.Namespace) -> int:
     one_of(options.format, ("text", "json"), "format of `policy gaps`")
     if options.names:
-        raise UsageError(f"`{options.names[0]}` is one name too many", None, "narrow with `--document ID`, add packs with `--pack DIR`")
+        raise UsageError(f"unexpected argument `{options.names[0]}`", None, "narrow with `--document ID`, add packs with `--pack DIR`")
     found = policies.policy_gaps(options.document, packs_of(options), _as_of(options), options.format, width())
     _save_witnesses(options, found.witnesses)
     print_report(found.report)
@@ -194,16 +188,16 @@ def _save_witnesses(options: argparse.Namespace, witnesses: Mapping[str, str]) -
 
 
 def _new_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("source", metavar="DOCUMENT_TEXT", help="the text of the document, one paragraph a line")
-    parser.add_argument("-o", "--output", metavar="FOLDER", help="the folder of the pack to write; its name is the name of the pack")
+    parser.add_argument("source", metavar="DOCUMENT_TEXT", help="the text of the document, one paragraph per line")
+    parser.add_argument("-o", "--output", metavar="FOLDER", help="the pack folder to create; its name becomes the pack name")
     parser.add_argument("--id", default="", metavar="ID", help="how clauses cite the document (default: the name of the file)")
     parser.add_argument("--issuer", default="", metavar="NAME", help="who published it, one word in lower case")
     parser.add_argument("--title", default="", metavar="TEXT", help="its title")
-    parser.add_argument("--address", default="", metavar="TEXT", help="where it can be found: an address, or a number of an agreement")
+    parser.add_argument("--address", default="", metavar="TEXT", help="where it can be found: a URL or an agreement number")
     parser.add_argument("--revision", default="", metavar="TEXT", help="the revision that was read")
     parser.add_argument("--published", metavar="DATE", help="the date of that revision")
     parser.add_argument(
-        "--words", default="12", metavar="N", help="show so many first words of each sentence in the work list; 0 for none (default: 12)"
+        "--words", default="12", metavar="N", help="show the first N words of each sentence in the work list; 0 for none (default: 12)"
     )
 
 
@@ -212,7 +206,7 @@ def _new(options: argparse.Namespace) -> int:
     from supportable.authoring.scaffold import About
 
     if not options.output:
-        raise UsageError("no folder was named for the pack", None, "name it with `-o FOLDER`")
+        raise UsageError("no output folder given", None, "specify it with `-o FOLDER`")
     if not (options.words.isascii() and options.words.isdigit() and len(options.words) < 6):
         raise UsageError(f"`{options.words}` is not a number of words", None, "write a whole number, 0 for none")
     about = About(
@@ -231,10 +225,8 @@ def _new(options: argparse.Namespace) -> int:
 
 def _diff_arguments(parser: argparse.ArgumentParser) -> None:
     for name in ("before", "after"):
-        parser.add_argument(
-            name, metavar="PACK", help="a pack that ships, the folder of a pack, or PACK@REVISION as the git repository around it had it"
-        )
-    parser.add_argument("--as-of", metavar="DATE", help="the day to begin with (default: today)")
+        parser.add_argument(name, metavar="PACK", help="a built-in pack, a pack folder, or PACK@REVISION for a git revision of it")
+    parser.add_argument("--as-of", metavar="DATE", help="the first date to compare (default: today)")
     _witness_arguments(parser)
 
 
@@ -249,7 +241,7 @@ def _diff(options: argparse.Namespace) -> int:
 
 
 def _table_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--format", metavar="FORMAT", default="markdown", help="markdown, the only one there is")
+    parser.add_argument("--format", metavar="FORMAT", default="markdown", help="markdown (the only format)")
     parser.add_argument("-o", "--output", metavar="FILE", help="write it to a file instead")
     _pack_argument(parser)
 
@@ -267,23 +259,21 @@ def _table(options: argparse.Namespace) -> int:
 
 
 def _import_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument(
-        "files", metavar="FILE", nargs="*", help="product files of endoflife.date, answers of its API, or OpenEoX Core documents"
-    )
+    parser.add_argument("files", metavar="FILE", nargs="*", help="endoflife.date product files or API responses, or OpenEoX Core documents")
     parser.add_argument("-o", "--output", metavar="DIR", help="the folder of the pack to write")
     parser.add_argument(
         "--published",
         metavar="DATE",
-        help="the day from which files that tell no day count as known (default: by their history in git, else always)",
+        help="the date from which undated files count as known (default: from their git history, otherwise always)",
     )
-    parser.add_argument("--revision", metavar="TEXT", help="what those files are: a commit, for example")
+    parser.add_argument("--revision", metavar="TEXT", help="the revision of those files, such as a commit")
 
 
 def _import_dates(options: argparse.Namespace) -> int:
     from supportable.authoring.imports import import_dates
 
     if not options.output:
-        raise UsageError("no folder was named for the pack", None, "name it with `-o DIR`")
+        raise UsageError("no output folder given", None, "specify it with `-o DIR`")
     published = day(options.published) if options.published else None
     files = [Path(name) for name in options.files]
     print_report(import_dates(files, Path(options.output), today(), published, options.revision))
@@ -291,9 +281,9 @@ def _import_dates(options: argparse.Namespace) -> int:
 
 
 def _export_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("name", metavar="PACK", help="a pack that ships, or the folder of a pack, made by `import-dates`")
-    parser.add_argument("--format", metavar="FORMAT", default="openeox", help="openeox, the only one there is")
-    parser.add_argument("-o", "--output", metavar="DIR", help="the folder to write, one document a release")
+    parser.add_argument("name", metavar="PACK", help="a built-in pack or a pack folder created by `import-dates`")
+    parser.add_argument("--format", metavar="FORMAT", default="openeox", help="openeox (the only format)")
+    parser.add_argument("-o", "--output", metavar="DIR", help="the folder to write, with one document per release")
     _pack_argument(parser)
 
 
@@ -302,7 +292,7 @@ def _export_dates(options: argparse.Namespace) -> int:
 
     one_of(options.format, ("openeox",), "format of `policy export-dates`")
     if not options.output:
-        raise UsageError("no folder was named for the documents", None, "name it with `-o DIR`")
+        raise UsageError("no output folder given", None, "specify it with `-o DIR`")
     print_report(export_dates(options.name, options.pack, Path(options.output)))
     return MET
 
@@ -317,9 +307,9 @@ def _import_catalogue(options: argparse.Namespace) -> int:
     from supportable.authoring.imports import import_catalogue
 
     if not options.mapping:
-        raise UsageError("no mapping was named", None, "say what the columns mean with `--mapping FILE`; examples/catalogue has a sample")
+        raise UsageError("no mapping given", None, "describe the columns with `--mapping FILE`; examples/catalogue has a sample")
     if not options.output:
-        raise UsageError("no folder was named for the pack", None, "name it with `-o DIR`")
+        raise UsageError("no output folder given", None, "specify it with `-o DIR`")
     print_report(import_catalogue(Path(options.file), Path(options.mapping), Path(options.output), today()))
     return MET
 

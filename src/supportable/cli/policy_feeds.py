@@ -20,7 +20,7 @@ def _update_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("file", metavar="SOURCE", nargs="?", help=sources)
     parser.add_argument("--trust", metavar="FINGERPRINT", default="", help="the publisher's key; needed the first time only")
     parser.add_argument("--distrust", metavar="FINGERPRINT", help="stop trusting a key")
-    parser.add_argument("--undo", action="store_true", help="go back to the packs that ship")
+    parser.add_argument("--undo", action="store_true", help="restore the built-in packs")
 
 
 def _update(options: argparse.Namespace) -> int:
@@ -28,9 +28,9 @@ def _update(options: argparse.Namespace) -> int:
 
     folder = updates_folder(os.environ)
     if folder is None:
-        raise UsageError("there is no folder for updates", None, "name one in SUPPORTABLE_PACKS, or judge by the packs with `--pack DIR`")
+        raise UsageError("there is no folder for updates", None, "set SUPPORTABLE_PACKS, or use the packs directly with `--pack DIR`")
     if sum(map(bool, (options.file, options.undo, options.distrust))) != 1 or (options.trust and not options.file):
-        what = "these options do not go together" if options.undo or options.distrust else "no source was named"
+        what = "these options cannot be combined" if options.undo or options.distrust else "no source given"
         raise UsageError(what, None, "write `policy update SOURCE`, or `--undo` or `--distrust` alone")
     if options.undo:
         print_report(undo_updates(folder))
@@ -48,11 +48,11 @@ def _update(options: argparse.Namespace) -> int:
 
 
 def _publish_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("names", metavar="PACK", nargs="*", help="a pack that ships, or a folder (default: all that ship)")
+    parser.add_argument("names", metavar="PACK", nargs="*", help="a built-in pack or a pack folder (default: all built-in packs)")
     parser.add_argument("-o", "--output", metavar="FOLDER", required=True, help="the feed: a new folder, or the one published before")
     parser.add_argument("--key", metavar="FILE", required=True, help="the private key; SUPPORTABLE_KEY_PASSWORD holds its password, if any")
     parser.add_argument("--new-key", action="store_true", help="create the key first")
-    parser.add_argument("--days", metavar="N", type=int, default=90, help="after how many days the feed expires (default: 90)")
+    parser.add_argument("--days", metavar="N", type=int, default=90, help="days until the feed expires (default: 90)")
 
 
 def _publish(options: argparse.Namespace) -> int:

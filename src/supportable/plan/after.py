@@ -126,14 +126,14 @@ class After:
             return found
         supposed = {field for assumed in found.assumed for field in assumed.fields}
         if any(supposed.isdisjoint(question.fields) for question in found.questions):
-            return found._replace(status=OPEN, headline=f"A clause of {joined(self.documents)} waits for an answer", not_covered=())
-        return found._replace(status=SUPPORTED, headline=f"No clause of {joined(self.documents)} fails", not_covered=())
+            return found._replace(status=OPEN, headline=f"More information needed to apply {joined(self.documents)}", not_covered=())
+        return found._replace(status=SUPPORTED, headline=f"No rule of {joined(self.documents)} fails", not_covered=())
 
 
 def _ends(last: Last, deployment: Deployment) -> str:
     """Return what ends on a last day, in words that follow "when": those of the table `endings`, or the finding of the day after."""
     if not last.then:
-        return "a document ends"
+        return "a policy document expires"
     # Which nodes have what ends, the steps say.
     clause, pack, deployment = last.then[0].clause, last.then[0].pack, nameless(deployment)
     reads = reads_that_fail(*Explainer(deployment, pack.matrices).evaluate_clause(clause))

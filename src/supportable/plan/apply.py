@@ -103,7 +103,8 @@ def to_be_looked_at(way: Way, deployment: Deployment) -> list[str]:
     for field, item in set_anew(way, deployment):
         found.setdefault(field, []).extend([item] if item is not None else [])
     return [
-        f"look at {field}{' of ' + ', '.join(items) if items else ''} afterwards: the work sets it anew" for field, items in found.items()
+        f"check {field}{' of ' + ', '.join(items) if items else ''} afterwards: the planned work resets it"
+        for field, items in found.items()
     ]
 
 
@@ -120,19 +121,21 @@ def save(made: Rewriting) -> None:
     # The file is named as the user named it, but for a link, which would be lost.
     target = made.path.resolve() if made.path.is_symlink() else made.path
     if _text(made.path) != made.old:
-        raise SupportableError(f"`{made.path}` was changed since it was read", None, "nothing was written; look at it and start again")
+        raise SupportableError(
+            f"`{made.path}` has changed since it was read", None, "nothing was written; review the file and run the command again"
+        )
     if not os.access(target, os.W_OK):
-        raise SupportableError(f"`{made.path}` is write-protected", None, "nothing was written; allow writing, or name a copy")
+        raise SupportableError(f"`{made.path}` is write-protected", None, "nothing was written; make it writable, or specify a copy")
     save_text(target, made.new, target.stat())
 
 
 def _text(path: Path) -> str:
     try:
         if path.exists() and not path.is_file():
-            raise SupportableError(f"`{path}` is not a file", None, "name a deployment file")
+            raise SupportableError(f"`{path}` is not a file", None, "specify a deployment file")
         return path.read_bytes().decode()
     except OSError as error:
-        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "name a deployment file") from None
+        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "specify a deployment file") from None
     except UnicodeDecodeError as error:
         raise DeploymentFileError(
             [Problem(f"not UTF-8 text at byte {error.start}", Place(path.name), "save the file as UTF-8 text")]

@@ -44,4 +44,4 @@ def _fact(value: Value | _Absent) -> Known | Absent:
     return Absent() if value is ABSENT else Known(value)
 
 
-CHANGED = "other work sets it anew, and nobody has chosen to what"
+CHANGED = "another change resets it, and the plan does not choose a new value"

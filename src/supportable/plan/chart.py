@@ -44,7 +44,7 @@ def _lines(planned: Planned) -> Iterator[str]:
         ("order", "now", [*said.order, said.on_the_way]),
         ("offers", "now", list(said.offers)),
         ("answer", before, [said.answer, *(text for wall in said.walls for text in wall), *said.notes]),
-        ("asked", before, ["Find out", *asked] if asked else []),
+        ("asked", before, ["To find out", *asked] if asked else []),
     ):
         if any(texts):
             yield f"{name}[{_label([one for one in texts if one])}]"

@@ -11,27 +11,27 @@ model: default
 weights: {effort: 1, downtime: 2, risk: 3, licence: 1}
 
 work:
-  look: {says: somebody looks, effort: 1}
-  unusual: {says: somebody counts on what seldom turns out so, risk: 3}
-  setting: {says: a setting that is changed while everything runs, effort: 1, risk: 1}
-  cluster-setting: {says: a setting of the cluster that is tried out afterwards, effort: 2, risk: 2, further: {effort: 1}}
-  watchdog: {says: "watchdog timers on every machine and SBD over them", effort: 6, downtime: 2, risk: 3}
-  offline-setting: {says: "a setting that needs the workload to stop", effort: 2, downtime: 2, risk: 1, takes_node_out: true}
+  look: {says: checking a fact, effort: 1}
+  unusual: {says: relying on an unusual value, risk: 3}
+  setting: {says: an online setting change, effort: 1, risk: 1}
+  cluster-setting: {says: a cluster setting that is tested afterwards, effort: 2, risk: 2, further: {effort: 1}}
+  watchdog: {says: "watchdog timers on every machine with SBD", effort: 6, downtime: 2, risk: 3}
+  offline-setting: {says: "a setting that requires stopping the application", effort: 2, downtime: 2, risk: 1, takes_node_out: true}
   update: {says: an update within a release, effort: 3, downtime: 1, risk: 1, further: {risk: 1}, takes_node_out: true}
-  driver: {says: software of another maker is updated or taken off, effort: 3, downtime: 1, risk: 2, takes_node_out: true}
+  driver: {says: updating or removing third-party software, effort: 3, downtime: 1, risk: 2, takes_node_out: true}
   validation: {says: a validation run, effort: 2, downtime: 2}
-  agreement: {says: a contract or a written statement of a maker, effort: 2, licence: 8}
+  agreement: {says: a contract or a written statement from a vendor, effort: 2, licence: 8}
   move-role: {says: a role moves to another machine, effort: 6, downtime: 1, risk: 2, takes_node_out: true}
   upgrade: {says: a new release of the operating system on a machine, effort: 8, downtime: 1, risk: 3, licence: 4, further: {risk: 1}, takes_node_out: true}
   offline-upgrade: {says: a new release of the operating system while the cluster is stopped, effort: 8, downtime: 8, risk: 5}
-  migration: {says: a new release of the workload, effort: 20, downtime: 3, risk: 5, licence: 8, further: {effort: 4, risk: 2}, takes_node_out: true}
-  exchange-cluster: {says: another cluster service under the workload, effort: 24, downtime: 6, risk: 6, licence: 4}
+  migration: {says: a new release of the application, effort: 20, downtime: 3, risk: 5, licence: 8, further: {effort: 4, risk: 2}, takes_node_out: true}
+  exchange-cluster: {says: replacing the cluster software, effort: 24, downtime: 6, risk: 6, licence: 4}
   storage: {says: data moves to other storage, effort: 12, downtime: 4, risk: 4, licence: 6, takes_node_out: true}
   hypervisor: {says: the hypervisor under a machine is updated, effort: 10, downtime: 2, risk: 3, licence: 4, further: {risk: 1}, takes_node_out: true}
-  other-hypervisor: {says: the machine moves to the hypervisor of another maker, effort: 24, downtime: 4, risk: 6, licence: 8, takes_node_out: true}
+  other-hypervisor: {says: the machine moves to another vendor's hypervisor, effort: 24, downtime: 4, risk: 6, licence: 8, takes_node_out: true}
   hardware: {says: other hardware, effort: 16, downtime: 3, risk: 3, licence: 20, takes_node_out: true}
-  directory: {says: the directory is brought to another release, effort: 12, downtime: 1, risk: 4, licence: 2, further: {effort: 2}}
-  change-of-use: {says: "a topic is given up, or its number is changed", effort: 8, downtime: 1, risk: 2}
+  directory: {says: upgrading the directory, effort: 12, downtime: 1, risk: 4, licence: 2, further: {effort: 2}}
+  change-of-use: {says: "no longer using a feature, or changing its quantity", effort: 8, downtime: 1, risk: 2}
   allowed: {says: a change that the user allows, effort: 4, risk: 1}
 
 fields:
@@ -46,90 +46,90 @@ fields:
   workload.cumulative_update: {work: update, later: true, does: "Install {value} of the product, or a later one", resets: [workload.build, workload.version]}
   workload.update_rollup: {work: update, later: true, does: "Install update rollup {value} of the product", resets: [workload.build]}
   workload.version: {work: update, later: true, does: "Update the product to {value}"}
-  workload.topology: {work: migration, does: "Set the product up as {value}"}
-  workload.fewest_database_copies: {work: offline-setting, later: true, does: "Add copies to the databases that have fewest until each has {value}"}
-  workload.database_copies: {work: setting, does: "Bring the database with most copies to {value}"}
+  workload.topology: {work: migration, does: "Configure the product as {value}"}
+  workload.fewest_database_copies: {work: offline-setting, later: true, does: "Add database copies until every database has at least {value}"}
+  workload.database_copies: {work: setting, does: "Change the highest number of copies of a database to {value}"}
   workload.databases_without_raid: {work: storage, does: "Put databases on single disks without RAID | Put all databases on RAID"}
-  workload.copies_on_one_disk_type: {work: storage, does: "Put all copies of each database on disks of one sector type | Let copies of a database lie on disks of several sector types"}
-  workload.forefront_security: {work: driver, does: "Install Forefront Security | Take Forefront Security off"}
-  workload.cluster_mode: {work: offline-setting, does: "Run the workload {value}"}
-  workload.databases_per_storage_group: {work: offline-setting, does: "Bring the fullest storage group to {value} databases"}
-  workload.replicas: {work: setting, does: "Bring the availability group to {value} replicas"}
-  workload.possible_owners: {work: cluster-setting, does: "Let {value} nodes own the instance"}
+  workload.copies_on_one_disk_type: {work: storage, does: "Put all copies of each database on disks of one sector type | Allow copies of a database on disks of different sector types"}
+  workload.forefront_security: {work: driver, does: "Install Forefront Security | Uninstall Forefront Security"}
+  workload.cluster_mode: {work: offline-setting, does: "Run the application {value}"}
+  workload.databases_per_storage_group: {work: offline-setting, does: "Change the largest storage group to {value} databases"}
+  workload.replicas: {work: setting, does: "Change the availability group to {value} replicas"}
+  workload.possible_owners: {work: cluster-setting, does: "Set {value} nodes as possible owners of the instance"}
   workload.file_system: {work: storage, to: [ntfs, refs, xfs, ext4], does: "Move the database files to {value}"}
-  workload.own_group: {work: cluster-setting, does: "Give each instance a cluster group of its own | Let instances share a cluster group"}
+  workload.own_group: {work: cluster-setting, does: "Give each instance its own cluster group | Let instances share a cluster group"}
   directory.oldest_server_release: {work: directory, later: true, does: "Replace the domain controllers older than {value}"}
-  directory.newest_server_release: {work: directory, does: "Bring the newest domain controller to {value}"}
+  directory.newest_server_release: {work: directory, does: "Move the newest domain controller to {value}"}
   directory.forest_functional_level: {work: directory, later: true, does: "Raise the forest functional level to {value}"}
   replication.mechanism: {work: storage, does: "Replicate by {value}", resets: [replication.timing, replication.replaces_native, replication.write_order_assured]}
-  replication.timing: {work: offline-setting, does: "Replicate {value}"}
-  replication.write_order_assured: {work: agreement, to: true, does: "Get the maker's assurance of write order"}
+  replication.timing: {work: offline-setting, does: "Set the replication mode to {value}"}
+  replication.write_order_assured: {work: agreement, to: true, does: "Get the vendor's assurance that write order is preserved"}
   # the cluster
   cluster.service:
     work: exchange-cluster
     to: [mscs, pacemaker]
     does: "Move to {value}"
     resets: [workload.topology, cluster.version, cluster.stack, cluster.validation, cluster.validated_on, cluster.quorum, cluster.msdtc, cluster.failback]
-  cluster.single_lan: {work: cluster-setting, does: "Make each network between the nodes one LAN | Divide the networks between the nodes", records: inter-node-network-changed}
+  cluster.single_lan: {work: cluster-setting, does: "Make each network between the nodes one LAN | Split the networks between the nodes", records: inter-node-network-changed}
   cluster.writable_domain_controller: {work: move-role, to: true, does: "Give every node a writable domain controller"}
   cluster.msdtc: {work: cluster-setting, does: "Distributed Transaction Coordinator: {value}"}
   cluster.validation:
     work: validation
     to: passed
-    does: "Run a complete validation and get it to pass"
+    does: "Run a full cluster validation and fix any failures"
     after: [cluster.service, cluster.single_lan, cluster.shared_volumes, cluster.storage_spaces, hardware.catalog_listing, nodes.os.release, nodes.os.edition, nodes.os.service_pack, nodes.os.server_core, nodes.hypervisor, nodes.hypervisor_version, nodes.data_storage, nodes.storage_foundation, nodes.cluster_disks, nodes.third_party_storage_software, nodes.storage_drivers_signed, nodes.third_party_cluster_parts, nodes.address_by_dhcp]
-  cluster.used_only_by_dag: {work: move-role, to: true, does: "Take everything but the DAG off the cluster"}
+  cluster.used_only_by_dag: {work: move-role, to: true, does: "Remove everything except the DAG from the cluster"}
   cluster.witness.kind: {work: cluster-setting, to: [file-share], does: "Use a file share as the witness", records: quorum-changed}
   cluster.architecture_reviewed: {work: agreement, to: true, does: "Have the vendor review the architecture"}
   cluster.witness.is_member: {work: cluster-setting, to: false, does: "Move the witness to a server outside the DAG", records: quorum-changed}
   cluster.witness.on_dfs: {work: cluster-setting, to: false, does: "Move the witness directory off DFS", records: quorum-changed}
   cluster.witness.same_forest: {work: cluster-setting, to: true, does: "Move the witness into the forest of the DAG", records: quorum-changed}
   cluster.witness.os.release: {work: upgrade, later: true, does: "Upgrade the witness server to {value}"}
-  cluster.fencing_enabled: {work: cluster-setting, to: true, does: "Switch fencing on", after: [cluster.fencing_devices, nodes.fencing_device, cluster.sbd, cluster.watchdog_fencing]}
+  cluster.fencing_enabled: {work: cluster-setting, to: true, does: "Enable fencing", after: [cluster.fencing_devices, nodes.fencing_device, cluster.sbd, cluster.watchdog_fencing]}
   cluster.fencing_devices: {work: cluster-setting, later: true, does: "Set up fencing devices that reach every node", resets: [nodes.fencing_device]}
-  cluster.sbd: {work: cluster-setting, does: "Set up SBD | Take SBD out of use"}
-  cluster.watchdog_fencing: {work: watchdog, does: "Fence by the watchdog of SBD alone | Fence by a device, not by the watchdog of SBD alone"}
+  cluster.sbd: {work: cluster-setting, does: "Set up SBD | Stop using SBD"}
+  cluster.watchdog_fencing: {work: watchdog, does: "Use watchdog-only SBD fencing | Use a fencing device instead of watchdog-only SBD"}
   cluster.stack: {work: offline-setting, to: [corosync, cman], does: "Change the messaging layer to {value}"}
   cluster.transport: {work: offline-setting, to: [knet, udpu, udp], does: "Change the corosync transport to {value}", resets: [cluster.knet_transport, cluster.broadcast_over_ipv6]}
-  cluster.knet_transport: {work: offline-setting, does: "Set the protocol under knet to {value}"}
+  cluster.knet_transport: {work: offline-setting, does: "Set the knet transport protocol to {value}"}
   cluster.broadcast_over_ipv6: {work: offline-setting, to: false, does: "Stop broadcasting over IPv6"}
   cluster.links: {work: cluster-setting, to: [1, 2, 8], does: "Configure {value} corosync links"}
-  cluster.links_on_different_networks: {work: cluster-setting, to: true, does: "Give each corosync link a network of its own"}
-  cluster.link_redundancy: {work: cluster-setting, does: "Redundancy below the links: {value}"}
+  cluster.links_on_different_networks: {work: cluster-setting, to: true, does: "Give each corosync link its own network"}
+  cluster.link_redundancy: {work: cluster-setting, does: "Set network redundancy for the links to {value}"}
   cluster.bonding_mode: {work: cluster-setting, does: "Set the bonding mode to {value}"}
   cluster.token_timeout_ms: {work: cluster-setting, does: "Set the token timeout to {value}"}
   cluster.quorum_devices: {work: cluster-setting, does: "Set the number of quorum devices to {value}"}
-  cluster.quorum_device_heuristics: {work: cluster-setting, does: "Set up heuristics for the quorum device | Take the heuristics of the quorum device out"}
-  cluster.resilient_storage: {work: storage, does: "Take DLM, and GFS2 or shared LVM on it, into use | Take DLM, and GFS2 or shared LVM on it, out of use"}
+  cluster.quorum_device_heuristics: {work: cluster-setting, does: "Set up heuristics for the quorum device | Remove the quorum device heuristics"}
+  cluster.resilient_storage: {work: storage, does: "Start using DLM with GFS2 or shared LVM | Stop using DLM with GFS2 or shared LVM"}
   cluster.shared_storage:
     work: storage
     to: [rdm-physical, rdm-virtual, vmdk-multi-writer, vmdk-clustered, in-guest-iscsi, nfs, vvol, vsan]
-    does: "Share disks between the virtual machines by {value}"
+    does: "Share disks between the virtual machines using {value}"
     resets: [cluster.shared_disk_controller, cluster.scsi_bus_sharing, cluster.release_reservation_on_power_off]
   cluster.shared_disk_controller: {work: offline-setting, to: [pvscsi, lsi-logic-sas, nvme], does: "Change the controller of the shared disks to {value}"}
   cluster.scsi_bus_sharing: {work: offline-setting, to: [physical, virtual, none], does: "Set bus sharing to {value}"}
-  cluster.release_reservation_on_power_off: {work: offline-setting, does: "Let virtual machines give up their reservations at power off | Let virtual machines keep their reservations at power off"}
-  cluster.nodes_share_host: {work: setting, to: false, does: "Keep the nodes on different hosts by an anti-affinity rule"}
+  cluster.release_reservation_on_power_off: {work: offline-setting, does: "Let virtual machines release their reservations at power off | Let virtual machines keep their reservations at power off"}
+  cluster.nodes_share_host: {work: setting, to: false, does: "Keep the nodes on different hosts with an anti-affinity rule"}
   cluster.shared_volumes: {work: storage, does: "Put the files on Cluster Shared Volumes | Move the files off Cluster Shared Volumes"}
   cluster.mounted_volumes: {work: offline-setting, does: "Mount clustered disks as folders | Give each clustered disk a drive letter"}
-  cluster.storage_spaces: {work: storage, does: "Take the disks from Storage Spaces | Replace the disks from Storage Spaces by others"}
+  cluster.storage_spaces: {work: storage, does: "Use Storage Spaces disks | Replace the Storage Spaces disks with other disks"}
   hardware.catalog_listing: {work: hardware, to: [cluster-system, geo-cluster-system], does: "Run on hardware that is listed as {value}"}
   hardware.rhel_certified: {work: hardware, to: true, does: "Run on certified hardware"}
   # the nodes
   nodes.os.release:
     work: upgrade
     later: true
-    does: "Set up anew with {value}"
+    does: "Reinstall with {value}"
     resets: [nodes.os.edition, nodes.os.service_pack, nodes.os.minor_release, nodes.os.build, nodes.os.architecture, nodes.windows_management_framework_added, nodes.dotnet, nodes.corosync_version, nodes.cman_version, nodes.qdevice_version, nodes.cluster_stack_version]
-  nodes.os.edition: {work: upgrade, to: [standard, enterprise, datacenter], does: "Install the {value} edition of the system"}
+  nodes.os.edition: {work: upgrade, to: [standard, enterprise, datacenter], does: "Install the {value} edition of the operating system"}
   nodes.os.minor_release:
     work: update
     later: true
-    does: "Update to {value} of the system"
+    does: "Update to {value} of the operating system"
     resets: [nodes.corosync_version, nodes.cman_version, nodes.qdevice_version, nodes.cluster_stack_version]
   nodes.os.service_pack: {work: update, later: true, does: "Update to {value}"}
-  nodes.os.recent_release: {work: update, to: true, does: "Update Azure Local to a release of the last six months"}
-  nodes.os.server_core: {work: upgrade, does: "Install the operating system anew as Server Core | Install the operating system anew with its desktop"}
+  nodes.os.recent_release: {work: update, to: true, does: "Update Azure Local to a release from the last six months"}
+  nodes.os.server_core: {work: upgrade, does: "Reinstall the operating system as Server Core | Reinstall the operating system with the desktop"}
   nodes.domain_role: {work: move-role, to: [member-server], does: "Make it a {value} of the domain"}
   nodes.hypervisor:
     work: other-hypervisor
@@ -137,34 +137,34 @@ fields:
     to: [hyper-v, vmware, kvm]
     resets: [nodes.hypervisor_version, nodes.hypervisor_validated, nodes.listed_by_hypervisor_vendor, nodes.guest_listed, nodes.virtualisation_certified, nodes.host_migration_supported]
   nodes.hypervisor_version: {work: hypervisor, later: true, does: "Upgrade the hypervisor of the hosts to version {value}", resets: [nodes.listed_by_hypervisor_vendor, nodes.guest_listed]}
-  nodes.virtual_machine_snapshots: {work: setting, to: false, does: "Make no snapshots of the virtual machine"}
+  nodes.virtual_machine_snapshots: {work: setting, to: false, does: "Stop taking snapshots of the virtual machine"}
   nodes.dynamic_memory: {work: offline-setting, to: false, does: "Give the virtual machine a fixed amount of memory"}
   nodes.saved_state: {work: setting, to: false, does: "Shut the virtual machine down instead of saving its state"}
-  nodes.live_migration: {work: setting, to: false, does: "End live migration"}
-  nodes.host_clustering: {work: setting, does: "Let the hosts restart and move the virtual machine by themselves | Keep the hosts from restarting or moving the virtual machine by themselves"}
-  nodes.host_other_applications: {work: move-role, to: false, does: "Take other server applications off the host"}
-  nodes.host_virtual_processors_percent: {work: setting, does: "Bring virtual processors to {value} per cent of the host's cores"}
+  nodes.live_migration: {work: setting, to: false, does: "Stop using live migration"}
+  nodes.host_clustering: {work: setting, does: "Let the hosts restart and move the virtual machine automatically | Prevent the hosts from restarting or moving the virtual machine automatically"}
+  nodes.host_other_applications: {work: move-role, to: false, does: "Remove other server applications from the host"}
+  nodes.host_virtual_processors_percent: {work: setting, does: "Set virtual processors to {value} per cent of the host's cores"}
   nodes.virtual_processors: {work: offline-setting, does: "Give the virtual machine {value} processors"}
   nodes.data_storage: {work: storage, does: "Move databases and logs to {value}"}
   nodes.azure_premium_storage: {work: storage, to: true, does: "Move all database and log volumes to Premium Storage"}
   nodes.data_compressed: {work: offline-setting, to: false, does: "Uncompress database and log files"}
-  nodes.data_encrypted_by_efs: {work: offline-setting, to: false, does: "Take EFS off database and log files"}
-  nodes.data_deduplicated: {work: setting, to: false, does: "Switch deduplication off for volumes with databases"}
+  nodes.data_encrypted_by_efs: {work: offline-setting, to: false, does: "Remove EFS encryption from database and log files"}
+  nodes.data_deduplicated: {work: setting, to: false, does: "Disable deduplication for volumes with databases"}
   nodes.program_file_system: {work: upgrade, does: "Install the program files on {value}"}
-  nodes.storage_foundation: {work: driver, does: "Install Storage Foundation or Volume Manager | Take Storage Foundation and Volume Manager off"}
-  nodes.cluster_disks: {work: storage, does: "Move the data of the cluster to {value} disks"}
-  nodes.third_party_storage_software: {work: driver, does: "Install another maker's storage software | Take other makers' storage software off"}
+  nodes.storage_foundation: {work: driver, does: "Install Storage Foundation or Volume Manager | Uninstall Storage Foundation and Volume Manager"}
+  nodes.cluster_disks: {work: storage, does: "Move the cluster's data to {value} disks"}
+  nodes.third_party_storage_software: {work: driver, does: "Install third-party storage software | Uninstall third-party storage software"}
   nodes.storage_drivers_signed: {work: driver, to: true, does: "Install signed drivers only", records: kernel-drivers-changed}
-  nodes.third_party_cluster_parts: {work: driver, does: "Take another maker's parts into the cluster | Take other makers' parts out of the cluster"}
-  nodes.windows_management_framework_added: {work: driver, to: false, does: "Take the added Windows Management Framework off"}
-  nodes.credential_guard: {work: setting, to: false, does: "Switch Credential Guard off"}
+  nodes.third_party_cluster_parts: {work: driver, does: "Add third-party components to the cluster | Remove third-party components from the cluster"}
+  nodes.windows_management_framework_added: {work: driver, to: false, does: "Uninstall the added Windows Management Framework"}
+  nodes.credential_guard: {work: setting, to: false, does: "Disable Credential Guard"}
   nodes.replicated_by_hypervisor: {work: setting, to: false, does: "Stop Hyper-V Replica for the machine"}
-  nodes.only_mailbox_role: {work: move-role, does: "Leave Mailbox as the only role | Install further roles beside Mailbox"}
-  nodes.unified_messaging: {work: move-role, does: "Install Unified Messaging | Take Unified Messaging off"}
-  nodes.mounted_databases: {work: setting, does: "Bring the databases that the machine mounts to {value}"}
+  nodes.only_mailbox_role: {work: move-role, does: "Leave Mailbox as the only role | Install other roles alongside Mailbox"}
+  nodes.unified_messaging: {work: move-role, does: "Install Unified Messaging | Uninstall Unified Messaging"}
+  nodes.mounted_databases: {work: setting, does: "Change the number of mounted databases to {value}"}
   nodes.workload_release: {work: migration, later: true, does: "Install {value}"}
   nodes.workload_drive: {work: upgrade, does: "Install the program files on drive {value}"}
-  nodes.workload_on_shared_drive: {work: upgrade, to: false, does: "Install the program files on a disk of the machine itself"}
+  nodes.workload_on_shared_drive: {work: upgrade, to: false, does: "Install the program files on a local disk"}
   nodes.front_end_server: {work: offline-setting, does: "Make it a front-end server | Make it a back-end server"}
   nodes.dotnet: {work: update, later: true, does: "Install .NET Framework {value}"}
   nodes.dotnet_461_hotfix: {work: update, to: true, does: "Install the hotfix for .NET Framework 4.6.1"}
@@ -173,11 +173,11 @@ fields:
   nodes.cman_version: {work: update, later: true, does: "Update cman to {value}"}
   nodes.qdevice_version: {work: update, later: true, does: "Update corosync-qdevice to {value}"}
   nodes.cluster_stack_version: {work: update, later: true, does: "Update the cluster software to {value}"}
-  nodes.address_by_dhcp: {work: cluster-setting, to: false, does: "Give the interface of the cluster a fixed address"}
+  nodes.address_by_dhcp: {work: cluster-setting, to: false, does: "Give the cluster interface a static address"}
   nodes.kernel_module_support: {work: driver, to: [supported], does: "Replace the kernel modules that the vendor does not support"}
-  nodes.third_party_live_patch: {work: driver, to: false, does: "Take other makers' live patches off"}
+  nodes.third_party_live_patch: {work: driver, to: false, does: "Remove third-party live patches"}
   # what people agree on, and what was changed before
-  changes.validated_by: {work: validation, to: [full-run], does: "Run the validation that the change asks for"}
+  changes.validated_by: {work: validation, to: [full-run], does: "Run the validation that the change requires"}
 
 # What a deployment is. Where nobody knows it of the whole or of any item, finding that out comes before any plan; where it is known of some
 # items, no plan counts on another being of another family.
@@ -264,32 +264,32 @@ released:
   debian-13: "2025-08-09"
 
 given:
-  workload.product: a plan does not exchange the workload for another
-  workload.production: what the deployment serves is not for a plan to change
-  workload.within_scaling_limits: it follows from load and nodes
-  replication.replaces_native: what a product does is not for its user to change
-  cluster.geographically_dispersed: where machines stand is not for a plan to change
-  cluster.round_trip_ms: it follows from where machines stand
-  cluster.disaster_recovery_site: what the deployment serves is not for a plan to change
-  cluster.components_certified: it follows from the parts in use and the catalogue
-  cluster.listed_by_hypervisor_vendor: the hypervisor's vendor lists it or does not
-  cluster.within_hypervisor_limits: it follows from the number of nodes
+  workload.product: a plan does not replace the application
+  workload.production: a plan does not change what the deployment is used for
+  workload.within_scaling_limits: it depends on the load and the nodes
+  replication.replaces_native: it is a property of the product
+  cluster.geographically_dispersed: a plan does not relocate machines
+  cluster.round_trip_ms: it depends on where the machines are
+  cluster.disaster_recovery_site: a plan does not change what the deployment is used for
+  cluster.components_certified: it depends on the components in use and the catalogue
+  cluster.listed_by_hypervisor_vendor: only the hypervisor vendor can list it
+  cluster.within_hypervisor_limits: it depends on the number of nodes
   nodes.os.architecture: a machine keeps its processors
-  nodes.virtual: a machine stays virtual or physical; a plan does not exchange machines
+  nodes.virtual: a machine stays virtual or physical; a plan does not replace machines
   nodes.domain: a machine stays in its domain
   nodes.ad_site: a machine stays in its site
   nodes.cloud: a machine stays where it is
-  nodes.hypervisor_validated: the hypervisor is validated or it is not
-  nodes.host_migration_supported: the hypervisor's maker supports it or does not
-  nodes.listed_by_hypervisor_vendor: the hypervisor's vendor lists the pair or does not
-  nodes.virtualisation_certified: the workload's vendor lists it or does not
-  nodes.guest_listed: the operating system's vendor lists the pair or does not
-  nodes.storage_qualified: the storage carries the logo or does not
-  nodes.fqdn_is_proxy_domain: a name is not for a plan to change
-  nodes.multipath_software: the parts in use are told, not chosen here
+  nodes.hypervisor_validated: it is a property of the hypervisor
+  nodes.host_migration_supported: the hypervisor vendor decides this
+  nodes.listed_by_hypervisor_vendor: only the hypervisor vendor can list the combination
+  nodes.virtualisation_certified: only the application vendor can list it
+  nodes.guest_listed: only the operating system vendor can list the combination
+  nodes.storage_qualified: the logo is a property of the storage
+  nodes.fqdn_is_proxy_domain: a plan does not rename machines
+  nodes.multipath_software: a plan does not choose these components
   contracts.party: a plan does not sign contracts
   contracts.premier: a plan does not sign contracts
-  changes.change: what was changed stays changed
+  changes.change: past changes cannot be undone
 
 # What goes together whatever a policy says. A plan breaks none of these; `why` names who says so. `before`: only in plans for days before.
 rules:
@@ -304,11 +304,11 @@ rules:
   oracle-is-not-moved-to-another-hypervisor:
     if: {workload.product: oracle-database}
     then: {every: {nodes: {not: {nodes.hypervisor: [hyper-v, kvm]}}}}
-    why: No document that is known here says that Oracle certifies its database on these, and silence is not support (our own rule)
+    why: No known document says that Oracle certifies its database on these, and silence is not support (our own rule)
   cman-beneath-red-hats-clusters:
     if: {cluster.stack: cman}
     then: {cluster.service: [pacemaker, red-hat-cluster-suite]}
-    why: cman lies beneath the cluster software of RHEL 6 (Red Hat, solution 300953)
+    why: cman underlies the cluster software of RHEL 6 (Red Hat, solution 300953)
   exchange-2010-and-later-has-groups-only:
     if: {workload.product: exchange-server, workload.release: {at_least: "2010"}}
     then: {not: {workload.topology: [single-copy-cluster, cluster-continuous-replication]}}
@@ -320,35 +320,35 @@ rules:
   exchange-has-its-own-topologies:
     if: {workload.product: exchange-server}
     then: {workload.topology: [none, single-copy-cluster, cluster-continuous-replication, database-availability-group]}
-    why: The others are of databases and file servers (their documentation)
+    why: The other topologies belong to databases and file servers (their documentation)
   sql-server-has-its-own-topologies:
     if: {workload.product: sql-server}
     then: {workload.topology: [none, failover-cluster-instance, availability-group]}
-    why: The others are of Exchange, of other databases and of file servers (their documentation)
+    why: The other topologies belong to Exchange, other databases and file servers (their documentation)
   oracle-database-has-its-own-topologies:
     if: {workload.product: oracle-database}
     then: {workload.topology: [none, real-application-clusters]}
-    why: The others are of other products (their documentation)
+    why: The other topologies belong to other products (their documentation)
   postgresql-has-its-own-topologies:
     if: {workload.product: postgresql}
     then: {workload.topology: [none, streaming-replication]}
-    why: The others are of other products (their documentation)
+    why: The other topologies belong to other products (their documentation)
   mariadb-and-mysql-have-their-own-topologies:
     if: {workload.product: [mariadb, mysql]}
     then: {workload.topology: [none, galera-cluster]}
-    why: The others are of other products (their documentation)
+    why: The other topologies belong to other products (their documentation)
   sap-hana-has-its-own-topologies:
     if: {workload.product: sap-hana}
     then: {workload.topology: [none, scale-up-system-replication, scale-out-system-replication]}
-    why: The others are of other products (their documentation)
+    why: The other topologies belong to other products (their documentation)
   file-servers-have-their-own-topologies:
     if: {workload.product: file-server}
     then: {workload.topology: [none, file-server-for-general-use, scale-out-file-server]}
-    why: The others are of databases and of Exchange (their documentation)
+    why: The other topologies belong to databases and Exchange (their documentation)
   the-other-products-have-no-topology:
     if: {workload.product: [sap-s4hana, sap-netweaver, hyper-v, print-server, dhcp-server, other]}
     then: {workload.topology: none}
-    why: Topologies are of databases, of Exchange and of file servers (their documentation)
+    why: Only databases, Exchange and file servers have topologies (their documentation)
   service-packs-of-systems:
     if: {some: {nodes: {nodes.os.service_pack: {at_least: 1}}}}
     then:
@@ -363,7 +363,7 @@ rules:
             - {nodes.os.release: [windows-nt-4.0], nodes.os.service_pack: {at_most: 6}}
             - {nodes.os.release: sles-15, nodes.os.service_pack: {at_most: 7}}
             - {nodes.os.release: {at_least: sles-16}}
-    why: There are no others (Microsoft's life-cycle data; endoflife.date, products/sles); Windows Server has had none since 2012
+    why: No other service packs exist (Microsoft's life-cycle data; endoflife.date, products/sles); Windows Server has had none since 2012
   service-packs-of-products:
     if: {workload.service_pack: {at_least: 1}, workload.product: [exchange-server, sql-server]}
     then:
@@ -372,7 +372,7 @@ rules:
         - {workload.release: "2003", workload.service_pack: {at_most: 2}}
         - {workload.release: ["2000", "2007", "2010", sql-server-2008-r2, sql-server-2014, sql-server-2016], workload.service_pack: {at_most: 3}}
         - {workload.release: ["5.5", sql-server-2005, sql-server-2008, sql-server-2012], workload.service_pack: {at_most: 4}}
-    why: There are no others (Microsoft's life-cycle data; endoflife.date, products/mssqlserver); SQL Server has had none since 2017, Exchange none since 2013
+    why: No other service packs exist (Microsoft's life-cycle data; endoflife.date, products/mssqlserver); SQL Server has had none since 2017, Exchange none since 2013
   editions-of-windows-server:
     if: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012}}}}
     then: {every: {nodes: {any: [{nodes.os.release: {at_most: windows-server-2008-r2}}, {not: {nodes.os.edition: [enterprise, advanced-server, web]}}]}}}
@@ -384,77 +384,77 @@ rules:
   one-windows-in-a-cluster-before-2016:
     if: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2008}}}}, {every: {nodes: {nodes.os.release: {below: windows-server-2016}}}}]}
     then: {same: nodes.os.release}
-    why: Only from Windows Server 2016 on can a node with a later release join a cluster of nodes with an earlier one (Microsoft, Update-ClusterFunctionalLevel, 2022-11-23); before, only Windows 2000 and 2003 went together (TechNet cc738014)
+    why: Only from Windows Server 2016 on can a node with a later release join a cluster of nodes with an earlier one (Microsoft, Update-ClusterFunctionalLevel, 2022-11-23); before, only Windows 2000 and 2003 could be mixed (TechNet cc738014)
   watchdog-fencing-is-done-by-sbd:
     if: {cluster.watchdog_fencing: true}
     then: {cluster.sbd: true}
-    why: The watchdog that fences by itself is the one of SBD (Red Hat, articles 2881341 and 2800691)
+    why: Watchdog-only fencing requires SBD (Red Hat, articles 2881341 and 2800691)
   a-fence-device-of-a-node-is-one-of-the-cluster:
     if: {some: {nodes: {nodes.fencing_device: true}}}
     then: {not: {cluster.fencing_devices: {at_most: 0}}}
-    why: What can fence a node is a device that the cluster has configured (Red Hat, article 2881341)
+    why: A node can only be fenced by a device configured in the cluster (Red Hat, article 2881341)
   exchange-2003-service-pack-1:
     before: "2004-05-25"
     if: {workload.product: exchange-server, workload.release: "2003"}
     then: {workload.service_pack: {at_most: 0}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2003, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2003, releases)
   exchange-2003-service-pack-2:
     before: "2005-10-19"
     if: {workload.product: exchange-server, workload.release: "2003"}
     then: {workload.service_pack: {at_most: 1}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2003, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2003, releases)
   exchange-2007-service-pack-1:
     before: "2007-11-29"
     if: {workload.product: exchange-server, workload.release: "2007"}
     then: {workload.service_pack: {at_most: 0}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2007, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2007, releases)
   exchange-2007-service-pack-2:
     before: "2009-08-24"
     if: {workload.product: exchange-server, workload.release: "2007"}
     then: {workload.service_pack: {at_most: 1}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2007, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2007, releases)
   exchange-2007-service-pack-3:
     before: "2010-06-07"
     if: {workload.product: exchange-server, workload.release: "2007"}
     then: {workload.service_pack: {at_most: 2}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2007, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2007, releases)
   exchange-2010-service-pack-1:
     before: "2010-08-23"
     if: {workload.product: exchange-server, workload.release: "2010"}
     then: {workload.service_pack: {at_most: 0}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2010, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2010, releases)
   exchange-2010-service-pack-2:
     before: "2011-11-28"
     if: {workload.product: exchange-server, workload.release: "2010"}
     then: {workload.service_pack: {at_most: 1}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2010, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2010, releases)
   exchange-2010-service-pack-3:
     before: "2013-02-12"
     if: {workload.product: exchange-server, workload.release: "2010"}
     then: {workload.service_pack: {at_most: 2}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2010, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, exchange-server-2010, releases)
   windows-server-2003-service-pack-1:
     before: "2005-03-30"
     if: {some: {nodes: {nodes.os.release: windows-server-2003}}}
     then: {every: {nodes: {any: [{not: {nodes.os.release: windows-server-2003}}, {nodes.os.service_pack: {at_most: 0}}]}}}
-    why: It came on that day (endoflife.date, products/windows-server, `releaseDate`, commit a70eca337600; a secondary source)
+    why: Released on that date (endoflife.date, products/windows-server, `releaseDate`, commit a70eca337600; a secondary source)
   windows-server-2003-service-pack-2:
     before: "2007-03-13"
     if: {some: {nodes: {nodes.os.release: windows-server-2003}}}
     then: {every: {nodes: {any: [{not: {nodes.os.release: windows-server-2003}}, {nodes.os.service_pack: {at_most: 1}}]}}}
-    why: It came on that day (endoflife.date, products/windows-server, `releaseDate`, commit a70eca337600; a secondary source)
+    why: Released on that date (endoflife.date, products/windows-server, `releaseDate`, commit a70eca337600; a secondary source)
   windows-server-2003-r2-service-pack-2:
     before: "2007-03-13"
     if: {some: {nodes: {nodes.os.release: windows-server-2003-r2}}}
     then: {every: {nodes: {any: [{not: {nodes.os.release: windows-server-2003-r2}}, {nodes.os.service_pack: {at_most: 1}}]}}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, windows-server-2003-r2, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, windows-server-2003-r2, releases)
   windows-server-2008-service-pack-2:
     before: "2009-04-29"
     if: {some: {nodes: {nodes.os.release: windows-server-2008}}}
     then: {every: {nodes: {any: [{not: {nodes.os.release: windows-server-2008}}, {nodes.os.service_pack: {at_most: 1}}]}}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, windows-server-2008, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, windows-server-2008, releases)
   windows-server-2008-r2-service-pack-1:
     before: "2011-02-22"
     if: {some: {nodes: {nodes.os.release: windows-server-2008-r2}}}
     then: {every: {nodes: {any: [{not: {nodes.os.release: windows-server-2008-r2}}, {nodes.os.service_pack: {at_most: 0}}]}}}
-    why: It came on that day (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, windows-server-2008-r2, releases)
+    why: Released on that date (Microsoft's life-cycle data, MicrosoftDocs/lifecycle-data-pr.zh-tw, windows-server-2008-r2, releases)

@@ -15,9 +15,9 @@ def takes(price: Price, *, each: str = "") -> str:
     """Return how long work takes, what it interrupts, and its risk; `each`: the price is that of one node, or one host.
 
     >>> takes(Price(effort=2, risk=2)), takes(Price(effort=24, downtime=3, risk=7))
-    ('about 2 hours, no interruption, some risk', 'about 3 days, up to an hour of interruption, high risk')
+    ('about 2 hours, no downtime, medium risk', 'about 3 days, up to an hour of downtime, high risk')
     """
-    return f"{how_long(price.effort)}{f' for each {each}' if each else ''}, {_interrupted(price.downtime)}, {_risky(price.risk)}"
+    return f"{how_long(price.effort)}{f' per {each}' if each else ''}, {_interrupted(price.downtime)}, {_risky(price.risk)}"
 
 
 def how_long(hours: int) -> str:
@@ -30,9 +30,9 @@ def how_long(hours: int) -> str:
 
 def _interrupted(points: int) -> str:
     if not points:
-        return "no interruption"
-    return "a short interruption" if points == 1 else "up to an hour of interruption" if points <= 4 else "hours of interruption"
+        return "no downtime"
+    return "brief downtime" if points == 1 else "up to an hour of downtime" if points <= 4 else "hours of downtime"
 
 
 def _risky(points: int) -> str:
-    return "little risk" if points <= 1 else "some risk" if points <= 4 else "high risk"
+    return "low risk" if points <= 1 else "medium risk" if points <= 4 else "high risk"

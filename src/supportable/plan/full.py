@@ -18,8 +18,8 @@ _ASKED_MAX, _NAMED_MAX = 3, 16
 def render(planned: Planned, width: int = 80) -> str:
     """Return the report: the screen that is printed by default, then the reasons."""
     page = page_of(planned)
-    lines = [*screen(planned, width, whole=True).splitlines(), "", "The reasons"]
-    lines += [line for one in page.now for line in filled(f"now {one}", width, 0, 2)]
+    lines = [*screen(planned, width, whole=True).splitlines(), "", "Details"]
+    lines += [line for one in page.now for line in filled(f"before: {one}", width, 0, 2)]
     lines += filled(page.answer, width, 0, 2)
     if page.counts_on:
         lines += filled(page.counts_on, width, 0, 2)
@@ -50,20 +50,20 @@ def _way(page: Page, width: int) -> Iterator[str]:
     for step in first.steps:
         yield from _step(step, width)
     yield ""
-    for one in first.after or ("no document says anything",):
-        yield from filled(f"after it {one}", width, 0, 2)
-    yield from filled(f"it costs {first.cost}", width, 0, 2)
+    for one in first.after or ("no document applies",):
+        yield from filled(f"after: {one}", width, 0, 2)
+    yield from filled(f"total cost: {first.cost}", width, 0, 2)
 
 
 def _step(step: StepLines, width: int) -> Iterator[str]:
     room = len(f"{step.number}. ")
     yield from filled(f"{step.number}. {step.title}", width, 0, room)
-    for told in (*step.now, step.must, f"get it: {step.get_it}" if step.get_it else "", step.otherwise):
+    for told in (*step.now, step.must, f"how to find it: {step.get_it}" if step.get_it else "", step.otherwise):
         if told:
             yield from filled(told, width, room, room + 2)
     yield from filled(step.costs, width, room, room + 2)
     for ground in step.asked_by[:_ASKED_MAX]:
-        yield from filled(f"asked by {ground.clause}: " + (f'"{ground.quote}"' if ground.quote else ground.says), width, room, room + 2)
+        yield from filled(f"required by {ground.clause}: " + (f'"{ground.quote}"' if ground.quote else ground.says), width, room, room + 2)
     if len(step.asked_by) > _ASKED_MAX:
         further = [one.clause for one in step.asked_by[_ASKED_MAX:]]
         names = ", ".join(further[:_NAMED_MAX]) + (f" and {len(further) - _NAMED_MAX} more" if len(further) > _NAMED_MAX else "")
@@ -84,7 +84,7 @@ def _path(path: PathPage, width: int) -> Iterator[str]:
         yield from filled(by, width, 4, 6)
     if path.clauses:
         yield ""
-        yield "In the way on the path, or after its dates"
+        yield "Rules not met during the rollout or after its deadlines"
     for ground in path.clauses:
         yield from _ground(ground, 2, width)
 
@@ -106,7 +106,7 @@ def _stage(stage: StageLines, width: int) -> Iterator[str]:
 def _at(when: str, at: AtLines, room: int, width: int) -> Iterator[str]:
     yield from filled(f"{when}: {at.says}{until(at)}", width, room, room + 2)
     if at.in_the_way:
-        yield from filled(f"in the way: {', '.join(at.in_the_way)}", width, room, room + 2)
+        yield from filled(f"not met: {', '.join(at.in_the_way)}", width, room, room + 2)
 
 
 def _others(page: Page, width: int) -> Iterator[str]:

@@ -24,7 +24,7 @@ FOLDED_AFTER = 12
 """Steps of one stage."""
 
 _TONES = {"undecided": "open"}
-_KINDS = {"first": "find out first", "look": "look first", "change": "change", "choose": "comes with other work"}
+_KINDS = {"first": "find out first", "look": "check first", "change": "change", "choose": "part of another step"}
 _WORDS: Mapping[str, Callable[..., Any]] = {
     "tone": lambda state: _TONES.get(state, state),
     "kind": lambda step: _KINDS[step.kind],

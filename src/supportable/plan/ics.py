@@ -38,12 +38,12 @@ def render(planned: Planned) -> str:
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
-        raise SupportableError("a calendar needs `icalendar`", None, "pip install 'supportable[fleet]'") from None
+        raise SupportableError("calendar output requires `icalendar`", None, "pip install 'supportable[fleet]'") from None
     said = said_of(planned)
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
-    calendar.add("x-wr-calname", f"Plan of {said.name}")
+    calendar.add("x-wr-calname", f"Plan for {said.name}")
     # A phase says what the steps of the path that are due on the same day come to.
     days = {(one.day, one.kind): one for one in (*_of_path(planned, said), *_of_advice(planned, said))}
     for one in sorted(days.values()):
@@ -70,12 +70,12 @@ def _of_advice(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
         yield _Day(
             day=phase.by or planned.as_of,
             kind="deadline" if phase.by else "now",
-            summary=f"{'last day' if phase.by else 'due now'}: {work}",
+            summary=f"{'deadline' if phase.by else 'due now'}: {work}",
             lines=(told.title if phase.by else said.headline, *steps),
         )
     last = advice.last
     if last.until is not None and (advice.phases or planned.plan.met):
-        lines = ("This is the last day of what the plan leads to. Plan again well before.", *said.notes)
+        lines = ("The planned configuration is supported until this date. Plan again well in advance.", *said.notes)
         yield _Day(day=last.until, kind="end", summary=printable(last.ends or "support ends"), lines=lines)
 
 
@@ -84,7 +84,7 @@ def _of_path(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
     if planned.path is not None:
         path = path_page(planned.path)
         for one in path.deadlines:
-            summary = f"have step {one.step} done: {_step(path, one.step)}"
+            summary = f"complete step {one.step}: {_step(path, one.step)}"
             yield _Day(day=one.day, kind="deadline", summary=summary, lines=(_told(said.headline, path, one),))
 
 

@@ -173,21 +173,21 @@ class Planning:
         if key not in self._days:
             self._days[key] = Days(aims.ground, self.packs.dated(involved), question.as_of, question.known, surely=True)
         answers.documents, answers.days = question.documents, self._days[key]
-        say(f"looking for changes that last until {self.until}")
+        say(f"searching for changes that stay supported until {self.until}")
         longer = () if wish.until else tuple(years_after(question.as_of, years) for years in LONGER)
         # `check` has no answer for single documents, and a fleet shares its answers.
         before = answers.answer_for(deployment, before) if among_many or question.documents else answer_of(judgement)
         now = aims.today(answers, before)
         reached = aims.reach(now, self.until, longer=longer, answers=answers)
         if wish.reasons:
-            say("looking for other ways, and for what forbids less")
+            say("searching for alternatives and ruling out cheaper plans")
         found = plan_of(reached.planner, answers.packs, reached.found, first=first, reasons=wish.reasons)
         way = found.ways[0] if found.ways else None
         advice = advice_of(way, reached.planner, answers, answers_on, self.until, before=before)
         advice = advice._replace(stopgap=stopgap_of(advice, now, answers=answers))
         path = None
         if wish.path and way is not None:
-            say("putting the steps in order")
+            say("ordering the steps")
             # What has time until a later day is put in order by the plan that is made then.
             chosen = advice.leading.choice if advice.leading is not None else way.choice
             due = {slot: value for slot, value in chosen.items() if slot[0] != MINOR or slot in way.choice}
@@ -220,14 +220,14 @@ def years_after(day: str, years: int) -> str:
 def _check_issuers(named: Iterable[str], known: Iterable[str]) -> None:
     for one in named:
         if one not in known:
-            raise unknown_word(one, sorted(known), "issuer")
+            raise unknown_word(one, sorted(known), "vendor")
 
 
 def _check_conflicts(judgement: Judgement, fields: Iterable[str]) -> None:
     """Refuse evidence that contradicts itself about a fact that a plan would be built on."""
     for name, reason in _disputed(judgement.deployment, fields):
-        message = f"no plan is made on a contradiction: `{name[0]}`{name[1]} is unknown, for {reason}"
-        error = ContradictionError(message, None, f"settle which is right; `supportable facts --why {name[0]} PATH` shows both")
+        message = f"cannot plan because of a contradiction: `{name[0]}`{name[1]} is unknown, since {reason}"
+        error = ContradictionError(message, None, f"decide which source is right; `supportable facts --why {name[0]} PATH` shows both")
         error.headline = answer_of(judgement).headline
         raise error
 
@@ -263,7 +263,7 @@ def load_model(own: Path | None, day: str = NO_DAY) -> Model:
     try:
         text = own.read_bytes()
     except OSError as error:
-        raise SupportableError(f"`{own}` cannot be read: {reason_of(error)}", None, "name a file") from None
+        raise SupportableError(f"`{own}` cannot be read: {reason_of(error)}", None, "specify a cost model file") from None
     return _parsed(text, str(own), model).on(day)
 
 

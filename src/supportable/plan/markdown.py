@@ -22,20 +22,23 @@ def render(planned: Planned) -> str:
     lines += ["", prose(said.answer)] if said.answer else []
     for title, body in (
         ("What to do", [*_phases(said), *(f"- {prose(one)}" for one in said.notes)]),
-        ("What forbids it", [f"- {prose(f'{text} {held}'.strip())}" for text, held in said.walls]),
-        ("In which order", [*([f"{number}. {prose(one)}" for number, one in enumerate(said.order, 1)]), *_after(said.on_the_way)]),
-        ("What buys time", [f"- {prose(one)}" for one in said.offers]),
+        ("What blocks a plan", [f"- {prose(f'{text} {held}'.strip())}" for text, held in said.walls]),
+        ("Rollout order", [*([f"{number}. {prose(one)}" for number, one in enumerate(said.order, 1)]), *_after(said.on_the_way)]),
+        ("Extended support", [f"- {prose(one)}" for one in said.offers]),
         ("Ask the vendor", [f"- {prose(one)}" for one in said.ask]),
-        ("Find out before", [f"- [ ] {prose(one.text)} {prose(one.how)}".rstrip() for one in said.questions]),
+        ("Check before you start", [f"- [ ] {prose(one.text)} {prose(one.how)}".rstrip() for one in said.questions]),
         ("Assumptions", [f"- {prose(one)}" for one in said.ordinary]),
         (MINDING, [f"- {prose(one.says)} ({code(one.clause)})" for one in page.minding]),
-        ("Each step, and what asks for it", [*_standings(page), "", f"{prose(sentence(page.answer))}.", *_counts(page), "", *_steps(page)]),
         (
-            "The path, step by step",
+            "Steps and the rules that require them",
+            [*_standings(page), "", f"{prose(sentence(page.answer))}.", *_counts(page), "", *_steps(page)],
+        ),
+        (
+            "Rollout, step by step",
             [*reversed(_after(said.of_the_path)), *_path(path_page(planned.path))] if planned.path is not None else [],
         ),
-        ("Other ways", [*_others(page)]),
-        ("Why nothing cheaper does" if page.ways else "Why there is no way", [*_core(page)]),
+        ("Alternatives", [*_others(page)]),
+        ("Why there is no cheaper plan" if page.ways else "Why there is no plan", [*_core(page)]),
         ("Not read", [f"- {code(file)}: {prose(reason)}" for file, reason in page.unread]),
     ):
         if body:
@@ -67,15 +70,15 @@ def _phases(said: SaidPlan) -> Iterator[str]:
 
 
 def _details(step: SaidStep) -> Iterator[str]:
-    texts = (step.how, step.source and f"source: {step.source}", step.takes, step.after and f"then: {step.after}")
+    texts = (step.how, step.source and f"source: {step.source}", step.takes, step.after and f"result: {step.after}")
     return (f"    - {prose(text)}" for text in texts if text)
 
 
 def _standings(page: Page) -> Iterator[str]:
     if not page.standings:
-        yield "No document says anything about the deployment."
+        yield "No document applies to this deployment."
         return
-    yield "| issuer | now | after it |" if page.ways else "| issuer | now |"
+    yield "| Vendor | Before | After |" if page.ways else "| Vendor | Now |"
     yield "| --- | --- | --- |" if page.ways else "| --- | --- |"
     for one in page.standings:
         yield f"| {_cell(one.issuer)} | {_cell(one.now)} |" + (f" {_cell(one.after)} |" if page.ways else "")
@@ -93,17 +96,17 @@ def _steps(page: Page) -> Iterator[str]:
     for step in page.ways[0].steps:
         yield from _step(step)
     yield ""
-    yield f"It costs {prose(page.ways[0].cost)}."
+    yield f"Total cost: {prose(page.ways[0].cost)}."
 
 
 def _step(step: StepLines) -> Iterator[str]:
     yield f"{step.number}. [ ] **{prose(step.title)}**"
-    get_it = f"get it: {step.get_it}" if step.get_it else ""
+    get_it = f"how to find it: {step.get_it}" if step.get_it else ""
     for text in (*step.now, step.must, get_it, step.otherwise, step.costs):
         if text:
             yield f"    - {prose(text)}"
     for one in step.asked_by:
-        yield f"    - asked by {_ground(one)}"
+        yield f"    - required by {_ground(one)}"
 
 
 def _path(path: PathPage) -> Iterator[str]:
@@ -134,11 +137,11 @@ def _path(path: PathPage) -> Iterator[str]:
     for ground, by in path.blocked:
         yield f"- {_ground(ground)}; {prose(by)}"
     if path.clauses:
-        yield from ("", "### In the way on the path, or after its dates", "", *(f"- {_ground(one)}" for one in path.clauses))
+        yield from ("", "### Rules not met during the rollout or after its deadlines", "", *(f"- {_ground(one)}" for one in path.clauses))
 
 
 def _at(at: AtLines) -> str:
-    return f"{at.says}{until(at)}" + (f"; in the way: {', '.join(at.in_the_way)}" if at.in_the_way else "")
+    return f"{at.says}{until(at)}" + (f"; not met: {', '.join(at.in_the_way)}" if at.in_the_way else "")
 
 
 def _others(page: Page) -> Iterator[str]:
@@ -154,7 +157,7 @@ def _others(page: Page) -> Iterator[str]:
 def _core(page: Page) -> Iterator[str]:
     if not page.core:
         return
-    yield f"{prose(sentence(page.core_said))}:"
+    yield f"{prose(sentence(page.core_reason))}:"
     yield ""
     for one in page.core:
         yield f"- {_ground(one.ground)}"

@@ -24,7 +24,7 @@ def render(planned: Planned) -> str:
 
 
 def _lines(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Iterator[str]:
-    said = [f"{one.issuer}: {one.now}" for one in page.standings] or ["no document says anything"]
+    said = [f"{one.issuer}: {one.now}" for one in page.standings] or ["no document applies"]
     yield f"now[{label([page.name, page.asked, *said])}]:::{worst_of(one.now_state for one in page.standings)}"
     if page.ways:
         yield from _chain(page, path, later)
@@ -52,8 +52,8 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
         yield f"{before} {arrow} {name}"
         before, arrow = name, "-->"
         if step.kind == "look":
-            arrow = f"-->|{label(['so it is'])}|"
-            other = f"mend{step.number}" if step.mended else "again"
+            arrow = f"-->|{label(['as expected'])}|"
+            other = f"fix{step.number}" if step.mended else "again"
             yield f"{name} -->|{label(['otherwise'])}| {other}"
             if step.mended:
                 yield f"{other}[{label([step.otherwise])}] --> {then}"
@@ -76,17 +76,17 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
             yield f"{name}[{label([*until_then, phase.title, *(f'{one.title}: {one.takes}' for one in phase.steps)])}]"
             yield f"{before} --> {name}"
             before = name
-    after = [f"{one.issuer}: {one.after}" for one in page.standings if one.after_state != "silent"] or ["no document says anything"]
+    after = [f"{one.issuer}: {one.after}" for one in page.standings if one.after_state != "silent"] or ["no document applies"]
     ended = [path.until] if path is not None and path.until and not later else []
-    yield f"after([{label([*after, *ended, f'it costs {first.cost}'])}]):::{worst_of(one.after_state for one in page.standings)}"
+    yield f"after([{label([*after, *ended, f'total cost: {first.cost}'])}]):::{worst_of(one.after_state for one in page.standings)}"
     yield f"{before} {arrow} after"
     if any(step.kind == "look" and not step.mended for step in steps):
-        yield f"again([{label(['plan again with what was found'])}])"
+        yield f"again([{label(['plan again with the actual value'])}])"
     if page.minding:
         yield f"minding[{label([MINDING, *(f'{one.says} ({one.clause})' for one in page.minding)])}]"
         yield "after -.- minding"
     for number, way in enumerate(page.ways[1:], 2):
-        yield f"way{number}[{label(['another way that costs as little', *way.differs])}]"
+        yield f"way{number}[{label(['an alternative at the same cost', *way.differs])}]"
         yield f"now -.-> way{number} -.-> after"
 
 
@@ -111,13 +111,13 @@ def _stage(stage: StageLines) -> Iterator[str]:
 def _at(when: str, at: AtLines) -> Iterator[str]:
     yield f"{when}: {at.says}{until(at)}"
     if at.in_the_way:
-        yield f"in the way: {', '.join(at.in_the_way)}"
+        yield f"not met: {', '.join(at.in_the_way)}"
 
 
 def _step(step: StepLines) -> Iterator[str]:
     yield f"step {step.number}: {step.title}"
     yield from (text for text in (step.must, step.costs) if text)
-    yield from (f"asked by {one.clause}" for one in step.asked_by)
+    yield from (f"required by {one.clause}" for one in step.asked_by)
 
 
 def _core(page: Page) -> Iterator[str]:

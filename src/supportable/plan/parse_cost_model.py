@@ -22,7 +22,7 @@ _WORK = ("says", *Price._fields, "further", "takes_node_out")
 _MOVE = ("work", "later", "to", "resets", "does", "records", "after")
 POINTS_MAX = 1_000_000
 EMPTY = Model(
-    work={LOOK: Work(LOOK, "looking", Price(1)), UNUSUAL: Work(UNUSUAL, "what is unusual", Price())},
+    work={LOOK: Work(LOOK, "checking a fact", Price(1)), UNUSUAL: Work(UNUSUAL, "relying on an unusual value", Price())},
     moves={},
     given={},
     weights=Price(effort=1, downtime=1, risk=1, licence=1),
@@ -34,7 +34,7 @@ _FIELDS_HINT = "All fields: `supportable facts --fields`"
 def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
     """Return the model that a tree writes, over the one under it."""
     if not isinstance(tree, Table):
-        problems.say("a model of changes is a mapping of keys", tree.place, "start with `model: NAME`; `docs/plan.md` shows one")
+        problems.say("a cost model must be a mapping", tree.place, "start with `model: NAME`; `docs/plan.md` has an example")
         return under
     known_keys(tree, _TOP, problems)
     name = needed(tree, "model", problems, "write `model: NAME`")
@@ -50,7 +50,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
             given[key.text] = node.text if isinstance(node, Scalar) else ""
             moves.pop(key.text, None)
             if not isinstance(node, Scalar) or not node.text.strip():
-                problems.say(f"`{key.text}` is given without a reason", node.place, "write why nothing changes it")
+                problems.say(f"`{key.text}` is listed under `given` without a reason", node.place, "say why it cannot be changed")
     _no_circles(tree, moves, problems)
     weights = tree.get("weights")
     own = _rules(tree, problems)
@@ -76,7 +76,7 @@ def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[V
             known = (text for one in FIELDS.values() if one.ordered for text in one.values)
             problems.say(f"unknown release `{value.text}`", value.place, near(value.text, known, _FIELDS_HINT))
         elif not isinstance(day, Scalar) or not is_day(day.text):
-            problems.say(f"`{value.text}` has no day", day.place, "write the day of its release as YYYY-MM-DD")
+            problems.say(f"`{value.text}` has no valid date", day.place, "write its release date as YYYY-MM-DD")
         else:
             for field in fields:
                 found.setdefault(field, {})[value.text] = day.text
@@ -89,7 +89,7 @@ def _usual(tree: Table, problems: Problems) -> dict[str, tuple[Value | _Absent, 
         if not _is_field(key, problems):
             continue
         if not isinstance(node, Scalar | Items):
-            problems.say(f"what is usual for `{key.text}` is a value or a list of values", node.place, "write `[VALUE, VALUE]`")
+            problems.say(f"`usual` for `{key.text}` must be a value or a list of values", node.place, "write `[VALUE, VALUE]`")
             continue
         values = parse_test(key.text, with_identifiers(node, key.text), problems)
         if isinstance(values, Is):
@@ -107,28 +107,30 @@ def _no_circles(tree: Table, moves: dict[str, Move], problems: Problems) -> None
             reached |= new
             waiting += sorted(new)
         if key.text in reached:
-            problems.say(f"what the work on `{key.text}` sets anew leads back to it", key.place, "leave one of the `resets` out")
+            problems.say(f"the `resets` of `{key.text}` form a cycle", key.place, "remove one of the `resets`")
 
 
 def _rules(tree: Table, problems: Problems) -> list[Rule]:
     found = []
     for key, node in _pairs(tree, "rules", problems):
         if not isinstance(node, Table):
-            problems.say(f"the rule `{key.text}` is a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
+            problems.say(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
             continue
         known_keys(node, _RULE, problems)
-        why = needed(node, "why", problems, "say in a sentence why, and who says so")
+        why = needed(node, "why", problems, "give the reason and its source in one sentence")
         parts = [node.get(one) for one in ("if", "then")]
         if None in parts:
             problems.say("`if` or `then` is missing", node.place, "write conditions as in a pack")
             continue
         conditions = [parse_condition(with_identifiers(one), problems) for one in parts if one is not None]
         if any(isinstance(one, InMatrix) for condition in conditions for one in walk(condition)):
-            problems.say(f"the rule `{key.text}` asks a table, and a model has none", node.place, "write the values that go together")
+            problems.say(
+                f"the rule `{key.text}` refers to a table, but a cost model has no tables", node.place, "list the compatible values instead"
+            )
             continue
         before = node.get("before")
         if before is not None and not (isinstance(before, Scalar) and is_day(before.text)):
-            problems.say("`before` is not a day", before.place, "write the first day on which the rule no longer holds as YYYY-MM-DD")
+            problems.say("`before` is not a date", before.place, "write the first date on which the rule no longer applies as YYYY-MM-DD")
             continue
         found.append(
             Rule(
@@ -146,7 +148,7 @@ def _work(tree: Table, problems: Problems) -> dict[str, Work]:
     found = {}
     for key, node in _pairs(tree, "work", problems):
         if not isinstance(node, Table):
-            problems.say(f"the work `{key.text}` is a mapping", node.place, "write `{says: ..., effort: 1}`")
+            problems.say(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
             continue
         known_keys(node, _WORK, problems)
         says, further = needed(node, "says", problems), node.get("further")
@@ -156,9 +158,7 @@ def _work(tree: Table, problems: Problems) -> dict[str, Work]:
             says=says.text if says else "",
             price=_price(own, problems),
             further=_price(further, problems) if further is not None else Price(),
-            takes_node_out=_yes(
-                node, "takes_node_out", "write `takes_node_out: true` where a node leaves the cluster for the work", problems
-            ),
+            takes_node_out=_yes(node, "takes_node_out", "write `takes_node_out: true` if the work takes a node offline", problems),
         )
     return found
 
@@ -168,21 +168,21 @@ def _yes(node: Table, key: str, hint: str, problems: Problems) -> bool:
     if written is None:
         return False
     if not (isinstance(written, Scalar) and written.text in ("true", "false")):
-        problems.say(f"`{key}` is true or false", written.place, hint)
+        problems.say(f"`{key}` must be true or false", written.place, hint)
         return False
     return written.text == "true"
 
 
 def _price(node: Node, problems: Problems) -> Price:
     if not isinstance(node, Table):
-        problems.say("a price is a mapping", node.place, f"write `{{{', '.join(f'{one}: 1' for one in Price._fields)}}}`")
+        problems.say("a price must be a mapping", node.place, f"write `{{{', '.join(f'{one}: 1' for one in Price._fields)}}}`")
         return Price()
     known_keys(node, Price._fields, problems)
     points = {}
     for key, value in node.pairs:
         text = value.text if isinstance(value, Scalar) else ""
         if not (text.isascii() and text.isdigit() and len(text) < 8 and int(text) <= POINTS_MAX):
-            problems.say(f"`{key.text}` is no number of points", value.place, f"write a whole number from 0 to {POINTS_MAX}")
+            problems.say(f"`{key.text}` is not a valid number of points", value.place, f"write a whole number from 0 to {POINTS_MAX}")
         elif key.text in Price._fields:
             points[key.text] = int(text)
     return Price(**points)
@@ -190,19 +190,19 @@ def _price(node: Node, problems: Problems) -> Price:
 
 def _move(key: Scalar, node: Node, work: dict[str, Work], problems: Problems) -> Move | None:
     if not isinstance(node, Table):
-        problems.say(f"the move of `{key.text}` is a mapping", node.place, "write `{work: ...}`")
+        problems.say(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
     known_keys(node, _MOVE, problems)
     kind = needed(node, "work", problems)
     if kind is not None and kind.text not in work:
         problems.say(f"unknown work `{kind.text}`", kind.place, near(kind.text, work, f"kinds of work: {', '.join(work)}"))
     to, does = node.get("to"), node.get("does")
-    later = _yes(node, "later", "write `later: true` where a value can only be followed by a later one", problems)
+    later = _yes(node, "later", "write `later: true` if the field can only be upgraded", problems)
     if later and not FIELDS[key.text].comparable:
-        problems.say(f"`{key.text}` has no order", key.place, "leave `later` out")
+        problems.say(f"the values of `{key.text}` are not ordered", key.place, "remove `later`")
     values = parse_test(key.text, with_identifiers(to, key.text), problems) if isinstance(to, Scalar | Items) else None
     if isinstance(to, Table):
-        problems.say("`to` is a value or a list of values", to.place, "write `to: [VALUE, VALUE]`")
+        problems.say("`to` must be a value or a list of values", to.place, "write `to: [VALUE, VALUE]`")
     return Move(
         field=key.text,
         work=kind.text if kind is not None else "",
@@ -231,7 +231,7 @@ def _fields(node: Table, key: str, problems: Problems) -> tuple[str, ...]:
     if written is None:
         return ()
     if not isinstance(written, Items):
-        problems.say(f"`{key}` is a list of fields", written.place, f"write `{key}: [FIELD, FIELD]`")
+        problems.say(f"`{key}` must be a list of fields", written.place, f"write `{key}: [FIELD, FIELD]`")
         return ()
     named = [one for one in written.items if isinstance(one, Scalar) and _is_field(one, problems)]
     return tuple(one.text for one in named)
@@ -242,7 +242,7 @@ def _pairs(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node
     if node is None:
         return []
     if not isinstance(node, Table):
-        problems.say(f"`{key}` is a mapping", node.place, "write one `NAME: ...` a line below it")
+        problems.say(f"`{key}` must be a mapping", node.place, "write one `NAME: ...` per line below it")
         return []
     return node.pairs
 

@@ -97,7 +97,9 @@ def _not_out(packs: Iterable[Pack]) -> Iterator[Rule]:
                 listing = next(filter(None, (FIELDS[column].listing for column in table.columns)), None)
                 out = Not(Any(tuple(rows)))
                 if rows:
-                    yield Rule(table.id, Always(TRUE), out if listing is None else Every(listing, out), "Only what is out can be installed")
+                    yield Rule(
+                        table.id, Always(TRUE), out if listing is None else Every(listing, out), "Only released versions can be installed"
+                    )
 
 
 def _rules(entries: tuple[NumberedReleases, ...]) -> Iterator[Rule]:

@@ -29,7 +29,7 @@ from supportable.policy.clauses import Level
 
 __all__ = ["ASSUMPTIONS", "INSTEAD", "SaidPhase", "SaidPlan", "SaidStep", "offer_words", "said_of"]
 
-INSTEAD = "Or put the migration off by a rolling upgrade on the same servers"
+INSTEAD = "Alternatively, postpone the migration with a rolling upgrade on the same servers"
 ASSUMPTIONS = "Assumptions (plan again if one is wrong)"
 
 
@@ -68,7 +68,7 @@ class SaidPlan(NamedTuple):
         """What is said above the path step by step, where another order is advised."""
         if self.order or not self.on_the_way:
             return ""
-        return "The path that follows is worked out from the clauses alone, for comparison. Where it differs, keep to the order above."
+        return "The rollout below is computed from the rules alone, for comparison. If it differs, follow the order above."
 
 
 def said_of(planned: Planned) -> SaidPlan:
@@ -111,24 +111,24 @@ def _answer(planned: Planned, advice: Advice) -> str:
     plan, level = planned.plan, "full support" if planned.plan.level is Level.FULL else "limited support"
     whom = f" by {joined([issuer_name(one) for one in plan.issuers])}" if plan.issuers else ""
     if plan.first:
-        return "What is to be done depends on the questions below. Answer them, and plan again."
+        return "The plan depends on the questions below. Answer them and plan again."
     if plan.met:
         open_now = advice.before.status in (OPEN, NOT_COVERED)
-        changed = "No change is known to be needed" if open_now else "Nothing is to be changed"
+        changed = "No known change is needed" if open_now else "No change is needed"
         if any(one.bought for one in advice.offers):
-            return f"{changed} until {day_in_words(planned.until)}, as far as extended support is enough for you."
+            return f"{changed} until {day_in_words(planned.until)}, if extended support meets your needs."
         return f"{changed}{_until(advice.last)}."
     if not plan.ways:
         if not plan.proven:
-            return "No way was found in the time there is, which does not mean that there is none. `--keep` makes the question smaller."
+            return "The search reached its limit without finding a plan, but one may exist. Use `--keep` to narrow the search."
         if not plan.core:
-            return "No document says anything about this deployment. `--issuer NAME` asks for changes after which that vendor's do."
-        return f"No change that can be planned here leads to {level}{whom}. This has to be settled first:"
-    return "" if plan.proven else "These steps lead there. Whether cheaper ones do was not found out in the time there is."
+            return "No document applies to this deployment. Use `--issuer NAME` to plan changes that bring it under that vendor's policies."
+        return f"None of the changes that can be planned leads to {level}{whom}. Resolve this first:"
+    return "" if plan.proven else "These steps reach the target. A cheaper plan may exist: the search reached its limit."
 
 
 def _until(answer: Answer) -> str:
-    return f" until {day_in_words(answer.until)}, when {answer.ends or 'it ends'}" if answer.until else ""
+    return f" until {day_in_words(answer.until)}, when {answer.ends or 'support ends'}" if answer.until else ""
 
 
 def _phases(planned: Planned, advice: Advice, nodes: int) -> Iterator[SaidPhase]:
@@ -143,20 +143,20 @@ def _phases(planned: Planned, advice: Advice, nodes: int) -> Iterator[SaidPhase]
 def _notes(planned: Planned, advice: Advice, nodes: int) -> Iterator[str]:
     last, stopgap = advice.last, advice.stopgap
     if advice.phases and last.until is not None and last.until < planned.until:
-        ends = printable(last.ends or "it ends")
-        yield f"Plan again before {day_in_words(last.until)}, when {ends}: the documents know no way that lasts much longer."
+        ends = printable(last.ends or "support ends")
+        yield f"Plan again before {day_in_words(last.until)}, when {ends}. No documented option lasts much longer."
     if stopgap is not None:
         words = StepWords(advice.before, planned.model, nodes, machine=advice.machine)
         work = "; ".join(inside(words.title(done, stopgap.steps)) for done in stopgap.steps)
-        yield f"For the time being this is enough: {work}. Then: {words.after(stopgap.after)}."
+        yield f"As a stopgap: {work}. Result: {words.after(stopgap.after)}."
 
 
 def _when(phase: Phase, advice: Advice) -> str:
     if phase.by is None:
         return "Now" if len(advice.phases) > 1 else ""
-    because = printable(phase.because or "it ends")
+    because = printable(phase.because or "support ends")
     if phase.ends is not None:
-        return f"By {day_in_words(phase.by)}, while this plan lasts ({because} on {day_in_words(phase.ends)})"
+        return f"By {day_in_words(phase.by)}, when this plan expires ({because} on {day_in_words(phase.ends)})"
     return f"By {day_in_words(phase.by)}, when {because}"
 
 
@@ -182,16 +182,16 @@ def _walls(planned: Planned) -> Iterator[tuple[str, str]]:
         yield printable(text), " ".join(dict.fromkeys(filter(None, held)))
     told = {findings[one.requirement.clause.id].text for one in failing}
     for text, fix in {one.text: one.fix for one in findings.values() if one.text not in told}.items():
-        yield printable(f"Also to be fixed: {text} {fix or ''}".strip()), ""
+        yield printable(f"Also to fix: {text} {fix or ''}".strip()), ""
 
 
 def _held(obstacle: Obstacle, wanted: Collection[object]) -> str:
     """Return why a fact stays as it is, where the user or the day says so."""
     if obstacle.why in (KEPT, ALLOWED):
-        return f"You {'keep' if obstacle.why == KEPT else 'allow no other value of'} `{obstacle.field}`."
+        return f"You specified `{'--keep' if obstacle.why == KEPT else '--allow'}` for `{obstacle.field}`."
     if obstacle.later and not set(obstacle.could_be).intersection(wanted):
         value, day = next((one for one in obstacle.later if one[0] in wanted), obstacle.later[0])
-        return f"{name_of(obstacle.field, value)} comes on {day_in_words(day)}."
+        return f"{name_of(obstacle.field, value)} is not released until {day_in_words(day)}."
     return ""
 
 
@@ -206,7 +206,7 @@ def offer_words(offer: Offer) -> str:
     until = f" until {day_in_words(offer.until)}" if offer.until else ""
     when = f" from {day_in_words(day_after(offer.ends))}" if offer.ends else ""
     what = f"{offer.name} for {offer.product}" if offer.product else offer.name
-    covers = offer.covers or f"Ask {vendor} what it covers: no known document says."
+    covers = offer.covers or f"No known document says what it covers; ask {vendor}."
     return printable(f"{'You have' if offer.bought else f'{vendor} sells'} {what}{when}{until}. {covers}")
 
 

@@ -89,24 +89,24 @@ class StepWords:
         does = done_words(step.does, step.field, step.values[0]) + along
         names, every = named(step.items), len(step.items) == self._nodes
         many = every and len(names) > NAMED_MAX
-        unnamed = "the machine" if self._machine else "the nodes" if every else "the nodes concerned"
+        unnamed = "the machine" if self._machine else "the nodes" if every else "the affected nodes"
         whom = f"all {self._nodes} nodes" if many else joined(names) or unnamed
         if done.beside:
-            alone = "" if any(other.beside and other.step.field == RELEASE for other in phase) else ", and move over"
+            alone = "" if any(other.beside and other.step.field == RELEASE for other in phase) else ", and migrate"
             new, members = ("machine", "machine a member server") if self._machine else ("cluster", "machines member servers")
             titles = {
-                SYSTEM: f"Build a new {new} on {value}{f', in place of {whom}' if names else ''}{alone}",
+                SYSTEM: f"Build a new {new} on {value}{f' to replace {whom}' if names else ''}{alone}",
                 ROLE: f"Make the new {members} of the domain",
-                SERVICE: f"There, use {value}",
-                RELEASE: f"Move over to {value}",
+                SERVICE: f"On the new {new}, use {value}",
+                RELEASE: f"Migrate to {value}",
             }
-            return titles.get(step.field, f"On the new {new}, before it takes over: {f'install {value}' if done.name else inside(does)}")
+            return titles.get(step.field, f"On the new {new}, before the cutover: {f'install {value}' if done.name else inside(does)}")
         if done.procedure is not None and done.procedure.title:
             return done.procedure.title.format(value=value, nodes=whom, each=" each" if done.each else "")
         if done.hosts:
             return f"Upgrade the hosts{'' if every else f' of {whom}'} to {value}"
         if step.field == SYSTEM:
-            return f"Set {whom} up anew with {value}"
+            return f"Reinstall {whom} with {value}"
         if done.name:
             return f"Update {whom} to {value}" if step.items else f"Update to {value}"
         return f"On {whom}: {inside(does)}" if names else does
@@ -118,11 +118,11 @@ class StepWords:
             condition = f", if {joined(answer.conditions)}" if answer.conditions else ""
             return printable(f"supported by {joined([issuer_name(issuer) for issuer in answer.involved])}{until}{condition}")
         if answer.status == NOT_COVERED:
-            return f"nothing known is wrong{until}, but the documents do not answer everything: ask the vendor"
+            return f"no known problem{until}, but the documents do not cover everything; ask the vendor"
         if answer.status == OPEN and answer.findings:
-            return printable(f"one problem is left: {answer.headline}" if len(answer.matters) == 1 else answer.headline)
+            return printable(f"one problem remains: {answer.headline}" if len(answer.matters) == 1 else answer.headline)
         if answer.status == OPEN:
-            return f"nothing known is wrong{until}; what is asked below decides"
+            return f"no known problem{until}, depending on the questions below"
         still = "still " if answer.status == self._before.status else ""
         word = "limited support" if answer.status == LIMITED else "not supported"
         return printable(f"{still}{word}: {answer.findings[0].text}".rstrip("."))
@@ -132,7 +132,7 @@ class StepWords:
         if done.path is not None and self._said.setdefault(done.path.why, label) == label:
             yield done.path.why
         if done.optional:
-            yield "The installed minor release gets no more fixes."
+            yield "The installed minor release no longer receives fixes."
         yield from dict.fromkeys(self._topic_fixes(done.step)) if done.step.field.startswith(USES) else (self._fix(done),)
         if done.procedure is not None:
             first = self._said.setdefault(done.procedure.how, label)
@@ -149,14 +149,14 @@ class StepWords:
         fix = "" if replaced else next((printable(text) for text in found if text and "`" in text and "{" not in text), "")
         if step.field in ("nodes.hypervisor", "cluster.shared_storage") and not fix:
             # The way out that a clause names may be smaller than any that can be planned.
-            return next((f"Or, if you can: {printable(fixes[rule.clause.id])}" for rule in step.needed if rule.clause.id in fixes), "")
+            return next((f"Alternatively: {printable(fixes[rule.clause.id])}" for rule in step.needed if rule.clause.id in fixes), "")
         return fix
 
     def _topic_fixes(self, step: Step) -> Iterator[str]:
         """Yield the fixes of the rules that ask for a step on a topic; one that meets a rule's condition is another way."""
         for rule in (rule for rule in step.needed if rule.clause.id in self._fixes):
             required = fields_required(rule.clause, rule.pack)
-            yield ("Or, if you can: " if required and step.field not in required else "") + printable(self._fixes[rule.clause.id])
+            yield ("Alternatively: " if required and step.field not in required else "") + printable(self._fixes[rule.clause.id])
 
 
 def _cited(source: Source) -> str:
@@ -179,5 +179,5 @@ def _along(along: Iterable[Step]) -> str:
     others = [
         f"{name} edition" if field.endswith(".edition") else name for field, name in words.items() if field not in (*UPDATES_OF, TOPOLOGY)
     ]
-    kind = f", set up as {words[TOPOLOGY]}" if TOPOLOGY in words else ""
+    kind = f", configured as {words[TOPOLOGY]}" if TOPOLOGY in words else ""
     return updates + (f" ({', '.join(dict.fromkeys(others))})" if others else "") + kind

@@ -22,7 +22,7 @@ from supportable.policy.compile import TRUE, Compiled, listings_of
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict, judge
 
-KEPT, ALLOWED = "you keep it", "you allow no other value"
+KEPT, ALLOWED = "excluded by --keep", "restricted by --allow"
 """Why a fact that the user wants so cannot be changed."""
 
 OTHERS_MAX = 8
@@ -336,12 +336,12 @@ def _why_fixed(planner: Planner, slot: FactRef) -> str:
         return ""
     move = space.move(field)
     if move is None:
-        return space.model.given.get(field, "no work of the model changes it")
+        return space.model.given.get(field, "the cost model has no change for it")
     now = space.held_now(slot)
     if any(reaches(move, now, value) for value in space.not_yet(field)):
-        return "nothing that it could become is released yet"
+        return "no suitable value has been released yet"
     if field in space.allow:
         return ALLOWED
     if move.later and not any(reaches(move, now, value) for value in space.ground.values(field)):
-        return "it only changes to a later value, and no document names one"
-    return "no other value that it may take is told apart by a document"
+        return "it can only be upgraded, and no document names a later value"
+    return "the documents treat all its other possible values the same"

@@ -34,7 +34,7 @@ def _clause(field: str, values: tuple[Value | _Absent, ...]) -> Clause:
     listing = FIELDS[field].listing
     one: Condition = Is(field, values)
     asked = one if listing is None else Every(listing, one)
-    says = f"You want this: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
+    says = f"You requested: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
     return Clause(
         id=f"--want {field}",
         kind="requirement",

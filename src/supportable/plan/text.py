@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from supportable.facts.ways import ASK
 from supportable.pages.html import sentence
 from supportable.pages.words import filled, printable
 from supportable.plan.planned import Planned
@@ -65,12 +66,12 @@ def _step(step: SaidStep, width: int) -> Iterator[str]:
         yield from filled(step.how, width, _TEXT, _TEXT)
     yield from filled(f"{sentence(step.takes)}.", width, _TEXT, _TEXT)
     if step.after:
-        yield from filled(f"Then: {step.after}.", width, _TEXT, _TEXT + 2)
+        yield from filled(f"Result: {step.after}.", width, _TEXT, _TEXT + 2)
 
 
 def _order(said: SaidPlan, width: int) -> Iterator[str]:
     if said.on_the_way:
-        yield "In which order on the cluster"
+        yield "Rollout order"
         for number, one in enumerate(said.order, 1):
             yield from filled(f"{number}. {one}.", width, _TEXT - len(f"{number}. "), _TEXT)
         yield from filled(said.on_the_way, width, 2, 2)
@@ -94,10 +95,10 @@ def _before(said: SaidPlan, width: int) -> Iterator[str]:
         yield "Ask the vendor (no known document answers this)"
         yield from _listed(said.ask, width)
     if said.questions:
-        yield "Find out before" if said.phases else "Find out"
+        yield "Check before you start" if said.phases else "To find out"
         for number, one in enumerate(said.questions):
             yield from filled(printable(f"- {one.text}"), width, 2, 4)
-            if number < HOW_MAX and one.how and one.how != "Ask the administrator":
+            if number < HOW_MAX and one.how and one.how.casefold() != ASK:
                 yield from filled(printable(one.how), width, 4, 4)
 
 
@@ -114,13 +115,13 @@ def _notes(said: SaidPlan, width: int) -> Iterator[str]:
         more = f"; and {len(taken)} more (`--full`)" if taken else ""
         yield from filled(f"{ASSUMPTIONS}: {'; '.join(shown)}{more}.", width, 0, 2)
     if said.phases:
-        path = "" if said.on_the_way else ", `--path` the order on the cluster"
-        yield from filled(f"{ESTIMATES} `--full` has the sources and reasons{path}.", width, 0, 2)
+        path = "" if said.on_the_way else ", `--path` for the rollout order"
+        yield from filled(f"{ESTIMATES} Use `--full` for sources and reasons{path}.", width, 0, 2)
 
 
 def _ordinary(said: SaidPlan, width: int) -> Iterator[str]:
     for step in (step for phase in said.phases for step in (*phase.steps, *phase.instead) if step.source):
-        yield from filled(f"Sources of step {step.label}: {step.source}", width, 0, 2)
+        yield from filled(f"Sources for step {step.label}: {step.source}", width, 0, 2)
     if said.ordinary:
         yield ASSUMPTIONS
         yield from _listed(said.ordinary, width)

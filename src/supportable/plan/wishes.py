@@ -36,9 +36,9 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
         name, equals, values = text.partition("=")
         field = FIELDS[field_named(name)]
         if not equals or not values:
-            raise UsageError(f"`{option} {text}` names no value", None, f"write `{name}=VALUE` or `{name}=VALUE,VALUE`")
+            raise UsageError(f"`{option} {text}` has no value", None, f"write `{name}=VALUE` or `{name}=VALUE,VALUE`")
         if name in keep:
-            raise UsageError(f"`{name}` is both kept and to change", None, f"leave out `--keep` or `{option}` for it")
+            raise UsageError(f"`{name}` is given to both `--keep` and `{option}`", None, "remove one of them")
         found[name] = (*found.get(name, ()), *(_value(field, value.strip(), known) for value in values.split(",")))
     return found
 
@@ -64,7 +64,7 @@ def _numbered(releases: NumberedReleases, text: str, known: Mapping[str, Value])
     meant = text if release_of(releases, text) is not None else _understood(field, text, known)
     release = release_of(releases, meant)
     if meant is None or release is None:
-        raise UsageError(f"no release `{text}` is known", None, f"releases: {', '.join(row.name for row in releases.releases)}")
+        raise UsageError(f"unknown release `{text}`", None, f"releases: {', '.join(row.name for row in releases.releases)}")
     is_update = field.kind == "version" and field.order_key(meant) != field.order_key(release.value)
     return meant if is_update else release.value
 

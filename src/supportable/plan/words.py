@@ -103,7 +103,7 @@ class Page(NamedTuple):
     counts_on: str
     minding: tuple[RequirementLines, ...]
     others: str
-    core_head: str
+    core_reason: str
     core: tuple[Obstruction, ...]
     model: str
     unread: tuple[tuple[str, str], ...]
@@ -114,9 +114,9 @@ class Page(NamedTuple):
         return f"{self.name}, {self.asked}"
 
     @property
-    def core_said(self) -> str:
+    def core_head(self) -> str:
         """What is said of the clauses below a title that asks why."""
-        return self.core_head.partition(": ")[2]
+        return f"why there is no {'cheaper ' if self.ways else ''}plan: {self.core_reason}"
 
 
 def page_of(planned: Planned) -> Page:
@@ -127,7 +127,7 @@ def page_of(planned: Planned) -> Page:
     looks = sum(len(step.items) or 1 for step in first.steps if step.kind == "look") if first is not None else 0
     return Page(
         name=printable(plan.deployment.name),
-        asked=f"planned to {plan.level.word}{whom}, for {planned.as_of} by what was published until {planned.known}",
+        asked=f"target: {plan.level.word} support{whom} on {planned.as_of}, with policy data as of {planned.known}",
         standings=tuple(_standings(plan.now, first.verdicts if first is not None else plan.now)),
         now=tuple(_standing(one) for one in plan.now if one.applies),
         answer=_answer(plan, planned.certain),
@@ -137,9 +137,9 @@ def page_of(planned: Planned) -> Page:
         counts_on=_counts_on(first, looks),
         minding=tuple(ground_of(one) for one in plan.minding),
         others=_others(plan),
-        core_head=_core_head(plan),
+        core_reason=_core_reason(plan),
         core=tuple(_obstruction(one, not plan.ways) for one in plan.core),
-        model=f"points are estimates of the model `{printable(model.name)}`, not of any vendor; `--cost FILE` puts yours in their place",
+        model=f"points are estimates from the cost model `{printable(model.name)}`, not from any vendor; use `--cost FILE` for your own",
         unread=tuple((printable(one.file), printable(one.reason)) for one in planned.unread),
     )
 
@@ -151,9 +151,9 @@ WHAT_RUNS = ("workload.product", "workload.release", "cluster.service", "nodes.o
 def _counts_on(way: Way | None, looks: int) -> str:
     if way is None or not looks:
         return ""
-    told = f"the plan counts on {counted(looks, 'fact')} that nobody knows; find them out first, for they may change it"
+    told = f"the plan relies on {counted(looks, 'unknown fact')}; check these first, because they may change the plan"
     runs = [step.field for step in way.steps if step.kind == "look" and step.field in WHAT_RUNS]
-    return told + (f". What runs is not known ({', '.join(runs)}): find that out before anything else, and plan again" if runs else "")
+    return told + (f". The installed software is not known ({', '.join(runs)}): find that out first and plan again" if runs else "")
 
 
 def _standing(verdict: Verdict) -> str:
@@ -173,24 +173,21 @@ def worst_of(states: Iterable[str]) -> str:
 
 def _answer(plan: Plan, certain: bool) -> str:
     if plan.met:
-        return f"nothing is to be done: the deployment is at {plan.level.word} already"
+        return f"no change is needed: the support level is already {plan.level.word}"
     if plan.ways:
         cost = plan.ways[0].cost
         if plan.proven:
-            return f"the cheapest way costs {counted(cost, 'point')}"
-        return (
-            f"a way that costs {counted(cost, 'point')}; whether one is cheaper was not found out in time, but none costs less than "
-            f"{plan.at_least}"
-        )
+            return f"the cheapest plan costs {counted(cost, 'point')}"
+        return f"this plan costs {counted(cost, 'point')}; a cheaper one may exist, but none costs less than {plan.at_least}"
     if plan.first:
         runs = ", ".join(one.field for one in plan.first)
-        return f"what runs is not known ({runs}), and what is to be done depends on it: find that out, and plan again"
+        return f"the plan depends on the installed software, which is not known ({runs}): find that out and plan again"
     if not plan.proven:
-        return "no way was found in time, and it is not proven that there is none; `--keep` or `--allow` make the question smaller"
+        return "the search reached its limit without finding a plan, but one may exist; use `--keep` or `--allow` to narrow the search"
     if not any(one.applies for one in plan.now) and not plan.core:
-        return "the documents say nothing about this deployment; `--issuer` asks for changes after which one of them does"
-    only = " that counts on nothing unknown" if certain else ""
-    return f"there is no way{only} to {plan.level.word}: the clauses below cannot be met together"
+        return "no document applies to this deployment; use `--issuer` to plan changes that bring it under a vendor's policies"
+    only = " without relying on unknown facts" if certain else ""
+    return f"no plan reaches {plan.level.word} support{only}: the rules below cannot all be met"
 
 
 def _others(plan: Plan) -> str:
@@ -198,22 +195,26 @@ def _others(plan: Plan) -> str:
         return ""
     more = len(plan.ways) - 1
     if not more:
-        return "no other way costs as little" if plan.all_told else "other ways may cost as little; they were not all looked for"
-    return f"{counted(more, 'other way')} cost{'s' if more == 1 else ''} as little" + ("" if plan.all_told else "; there may be more")
+        return (
+            "no alternative has the same cost"
+            if plan.all_told
+            else "alternatives at the same cost may exist; the search was not exhaustive"
+        )
+    return f"{counted(more, 'alternative')} at the same cost" + ("" if plan.all_told else "; there may be more")
 
 
-def _core_head(plan: Plan) -> str:
+def _core_reason(plan: Plan) -> str:
     if not plan.core:
         return ""
-    size = "" if plan.core_smallest else " (a smaller set may do; it was not found in time)"
+    size = "" if plan.core_smallest else " (a smaller set may exist; the search reached its limit)"
     if plan.ways:
-        return f"why nothing cheaper does: {_these(plan.core)} cannot be met for less{size}"
-    these = f"these {len(plan.core)} clauses cannot be met together" if len(plan.core) > 1 else "this clause cannot be met"
-    return f"why there is no way: {these}, whatever is changed{size}"
+        return f"{_these(plan.core)} cannot be met for less{size}"
+    these = f"these {len(plan.core)} rules cannot be met together" if len(plan.core) > 1 else "this rule cannot be met"
+    return f"{these}, whatever is changed{size}"
 
 
 def _these(core: Sequence[Blocked]) -> str:
-    return "this clause" if len(core) == 1 else f"these {len(core)} clauses together"
+    return "this rule" if len(core) == 1 else f"these {len(core)} rules together"
 
 
 def _way(way: Way, first: Way | None) -> WayLines:
@@ -243,7 +244,7 @@ def _step(step: Step, number: int) -> StepLines:
         now=() if step.kind in ("look", "first") and all(not _sources(fact) for _, fact in step.old) else tuple(_now(step)),
         must=_must(step) if look else _asked(step) if step.kind == "first" else "",
         get_it=collect(step.field) if step.kind in ("look", "first") else "",
-        cost=_price(step.price, step.cost) if step.kind != "choose" else "comes with the work above",
+        cost=_price(step.price, step.cost) if step.kind != "choose" else "included in the step above",
         otherwise=_otherwise(step) if look else "",
         asked_by=tuple(ground_of(one) for one in step.needed) if step.kind != "first" else (),
         mended=look and step.otherwise is not None and step.field not in LISTINGS,
@@ -253,11 +254,11 @@ def _step(step: Step, number: int) -> StepLines:
 def _title(step: Step) -> str:
     whom = of(step.items)
     if step.field in LISTINGS:
-        return f"Find out whether these are all {step.field}"
+        return f"Check whether the list of {step.field} is complete"
     if step.kind in ("look", "first"):
         return f"Find out {FIELDS[step.field].meaning.partition(';')[0]}{whom}"
     if step.kind == "choose" or not step.does:
-        return f"Have {step.field}{whom} at {value_words(step.values[0])}"
+        return f"Set {step.field}{whom} to {value_words(step.values[0])}"
     on = f" ({_named(step.items)})" if named(step.items) else ""
     return done_words(step.does, step.field, step.values[0]) + on
 
@@ -268,10 +269,10 @@ def _now(step: Step) -> Iterable[str]:
         alike.setdefault(shown(fact), []).append((owner, fact))
     for value, found in alike.items():
         places = list(dict.fromkeys(str(source) for _, fact in found for source in _sources(fact)))
-        more = f" and {len(places) - 3} more places" if len(places) > 3 else ""
+        more = f" and {len(places) - 3} more locations" if len(places) > 3 else ""
         items = [owner for owner, _ in found if owner is not None]
         where = f" ({', '.join(map(printable, places[:3]))}{more})" if places else ""
-        yield f"now {step.field}{of(items) if len(alike) > 1 else ''} is {value}{where}"
+        yield f"currently {step.field}{of(items) if len(alike) > 1 else ''} is {value}{where}"
 
 
 def _sources(fact: Fact) -> tuple[object, ...]:
@@ -281,22 +282,20 @@ def _sources(fact: Fact) -> tuple[object, ...]:
 def _must(step: Step) -> str:
     if step.field in LISTINGS:
         return ""
-    return f"the plan counts on: {turning_out(step)}" + (", which is unusual" if step.unusual else "")
+    return f"the plan assumes: {turning_out(step)}" + (", which is unusual" if step.unusual else "")
 
 
 def _asked(step: Step) -> str:
     """Return who asks about what runs: nearly every clause does, so that their names would say nothing."""
     asking = Counter(one.pack.issuer for one in step.needed if one.pack.issuer)
-    return f"{counted(asking.total(), 'clause')} in the way ask about it: " + ", ".join(
-        f"{number} of {who}" for who, number in asking.items()
-    )
+    return f"needed by {counted(asking.total(), 'unmet rule')}: " + ", ".join(f"{number} from {who}" for who, number in asking.items())
 
 
 def _otherwise(step: Step) -> str:
     if step.field in LISTINGS:
         return ""
     if step.otherwise is None:
-        return "otherwise plan again with what was found"
+        return "otherwise plan again with the actual value"
     return f"otherwise it costs {_parts(step.otherwise)} more"
 
 
@@ -314,11 +313,11 @@ def _obstacle(one: Obstacle) -> str:
     head = f"{one.field}{of(one.items)} is {value}: "
     later = ", ".join(f"{value_words(value)} (on {day})" for value, day in one.later[:_LATER_MAX])
     more = " and others" if len(one.later) > _LATER_MAX else ""
-    told = f"; released only later: {later}{more}" if later else ""
-    return head + (one.why or f"it could become {either(one.could_be)}") + told
+    told = f"; not yet released: {later}{more}" if later else ""
+    return head + (one.why or f"it can be changed to {either(one.could_be)}") + told
 
 
-MINDING = "While it is done, the customer"
+MINDING = "During this work, the customer"
 """The title over duties, which each goes on with."""
 
 
@@ -327,7 +326,7 @@ def ground_of(asked: Requirement | Finding) -> RequirementLines:
     clause, pack = asked.clause, asked.pack
     if not clause.citation.document:
         return RequirementLines(
-            issuer="", clause=clause.id if pack.id == YOU else f"rule {clause.id} of the model", quote="", says=clause.says, place=""
+            issuer="", clause=clause.id if pack.id == YOU else f"rule {clause.id} of the cost model", quote="", says=clause.says, place=""
         )
     place = cited(clause, pack)
     return RequirementLines(issuer=pack.issuer, clause=clause.id, quote=place.quote, says=printable(clause.says), place=place.place)
@@ -390,7 +389,7 @@ def turning_out(step: Step) -> str:
     """Return with which outcomes of a look a plan leads on: as a bound where they lie together in their order, or by the fewer words."""
     good, bad, field = step.values, step.other_values, FIELDS[step.field]
     if not bad:
-        return "anything, as long as it is known"
+        return "any known value"
     if any(one in OTHER_TEXTS for one in good):
         return (
             "the same for all of these" if len(step.items) > 1 else f"anything but {either(one for one in bad if one not in OTHER_TEXTS)}"
@@ -415,7 +414,7 @@ def _bound(field: Field, good: Sequence[Value | _Absent], bad: Sequence[Value | 
     low, high = (value_words(ranked[at][2]) for at in (first, last))
     none = " or none" if ABSENT in good else ""
     if first == 0:
-        return f"at most {high}{none}" if last < len(marks) - 1 else f"anything known{'' if none else ' but none'}"
+        return f"at most {high}{none}" if last < len(marks) - 1 else f"any known value{'' if none else ' but none'}"
     return f"at least {low}{none}" if last == len(marks) - 1 else f"from {low} to {high}{none}"
 
 

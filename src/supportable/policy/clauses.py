@@ -353,9 +353,7 @@ class Calendar(NamedTuple):
         reasons += [(clause, _set_aside(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
         if as_of == NO_DAY:
             reasons += [
-                (clause, "asks a table with dates; no day to judge for was given")
-                for clause, document in self.asking
-                if document in in_force
+                (clause, "uses a table with dates, but no date was given") for clause, document in self.asking if document in in_force
             ]
         return in_force, tuple((one, reason) for one, reason in reasons if reason is not None)
 

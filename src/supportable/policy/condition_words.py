@@ -20,7 +20,7 @@ def condition_lines(condition: Condition, indent: str = "") -> list[str]:
         case Order(field, operator, bound):
             return [f"{indent}{field} is {_OPERATORS[operator]} {bound}"]
         case Present(field):
-            return [f"{indent}{field} is there"]
+            return [f"{indent}{field} is present"]
         case Not(Present(field)):
             return [f"{indent}{field} is none"]
         case Not(part):
@@ -39,7 +39,7 @@ def condition_lines(condition: Condition, indent: str = "") -> list[str]:
         case Count(listing, operator, bound):
             return [f"{indent}the number of {listing} is {f'{_OPERATORS[operator]} {bound}' if operator in _OPERATORS else operator}"]
         case InMatrix(name):
-            return [f"{indent}the combination stands in the table {name}"]
+            return [f"{indent}the combination is listed in the table {name}"]
 
 
 def _alternative(part: Condition, indent: str) -> list[str]:

@@ -113,5 +113,5 @@ def check_documents(documents: Sequence[str], packs: Iterable[Pack]) -> None:
         if one not in known:
             near = nearest(one, known)
             raise UsageError(
-                f"no pack holds a document `{one}`", None, f"did you mean `{near}`?" if near else f"documents: {', '.join(known)}"
+                f"no pack contains a document `{one}`", None, f"did you mean `{near}`?" if near else f"documents: {', '.join(known)}"
             )

@@ -31,7 +31,7 @@ def load_copy(data: bytes) -> Pack:
     except ValueError:
         known = None
     if known is None:
-        raise StoreError("the policy that this case was opened under is kept in a form that this version does not know")
+        raise StoreError("the policy that this case was opened under is stored in a format that this version does not support")
     if (SHIPPED / name).is_dir():
         # The catalogue only grows, so the vocabulary that ships is enough, unless the copy is of a newer or an edited pack.
         with suppress(PackError):

@@ -91,6 +91,6 @@ def newer_than_shipped(files: Sequence[tuple[str, bytes]], name: str) -> list[Pr
     theirs = next((revision_in(data) for file, data in files if file.endswith("/pack.yaml")), "")
     if not ours or theirs <= ours:
         return []
-    hint = "install a newer version of supportable, or take the pack away (`supportable policy update --undo` if it came by an update)"
-    what = f"this version of supportable does not understand the pack `{name}` of {theirs}; its own is of {ours}"
+    hint = "install a newer version of supportable, or remove the pack (`supportable policy update --undo` if an update installed it)"
+    what = f"this version of supportable cannot load revision {theirs} of the pack `{name}`; its built-in revision is {ours}"
     return [Problem(what, Place(f"{name}/pack.yaml"), hint)]

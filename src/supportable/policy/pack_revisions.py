@@ -35,14 +35,14 @@ def _folder(name: str) -> Path:
     if name not in shipped:
         near = nearest(name, shipped)
         raise UsageError(
-            f"`{name}` is not a pack", None, f"did you mean `{near}`?" if near else f"name a folder, or one of {', '.join(shipped)}"
+            f"`{name}` is not a pack", None, f"did you mean `{near}`?" if near else f"specify a folder, or one of {', '.join(shipped)}"
         )
     return shipped[name]
 
 
 def _files(folder: Path, revision: str, text: str) -> list[tuple[str, bytes]]:
     """Return the files of a pack as they were at a revision of the git repository around its folder."""
-    hint = f"a revision is that of the pack itself, or a commit, tag or branch of the git repository around `{folder.name}`"
+    hint = f"use the pack's own revision, or a commit, tag or branch of the git repository that contains `{folder.name}`"
     if revision.startswith("-"):
         raise UsageError(f"`{revision}` is not a revision", None, hint)
     try:
@@ -53,9 +53,9 @@ def _files(folder: Path, revision: str, text: str) -> list[tuple[str, bytes]]:
             check=False,
         )
     except (OSError, subprocess.TimeoutExpired):
-        raise UsageError(f"`{text}` cannot be read: git does not answer", None, hint) from None
+        raise UsageError(f"`{text}` cannot be read: git did not respond", None, hint) from None
     if done.returncode:
-        raise UsageError(f"`{text}` cannot be read: git knows no such revision of it", None, hint)
+        raise UsageError(f"`{text}` cannot be read: no such revision in git", None, hint)
     found: list[tuple[str, bytes]] = []
     with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
         for member in archive:

@@ -18,7 +18,7 @@ from supportable.policy.updates import set_aside
 def write_folder(folder: Path, files: Mapping[str, str | bytes], replace: bool = False) -> None:
     """Write the files into a new folder; with `replace`, in place of an existing one."""
     if not replace and (folder.exists() or folder.is_symlink()):
-        raise UsageError(f"`{folder}` is there already", None, "name a folder that does not exist; nothing is ever overwritten")
+        raise UsageError(f"`{folder}` already exists", None, "specify a folder that does not exist; nothing is ever overwritten")
     fresh, old = folder.with_name(f".{folder.name}.new.{os.getpid()}"), set_aside(folder)
     try:
         shutil.rmtree(fresh, ignore_errors=True)

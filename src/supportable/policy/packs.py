@@ -47,7 +47,7 @@ def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
     try:
         tree, found = read_marked(path.read_bytes(), f"{folder.name}/{path.name}")
     except OSError as error:
-        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "mend it or remove it") from None
+        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "fix or remove the file") from None
     problems = Problems(found)
     upkeep = parse_upkeep(tree, pack, problems) if tree is not None else Upkeep()
     if problems:

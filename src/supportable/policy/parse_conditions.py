@@ -47,7 +47,7 @@ def parse_condition(node: Node, problems: Problems) -> Condition:
         problems.say("a list is not a condition", node.place, "write `all: [...]` or `any: [...]`")
         return NEVER
     if not node.pairs:
-        problems.say("an empty condition", node.place, "write `always` if that is meant")
+        problems.say("the condition is empty", node.place, "write `always` if that is intended")
         return NEVER
     parts = tuple(_form(key, value, problems) for key, value in node.pairs)
     return parts[0] if len(parts) == 1 else All(parts)
@@ -76,7 +76,7 @@ def parse_test(field: str, node: Node, problems: Problems) -> Condition:
             if bound and bound[0] is not ABSENT:
                 parts.append(Order(field, key.text, bound[0]))
             elif bound:
-                problems.say("`none` has no order", value.place, "compare with a value")
+                problems.say("`none` cannot be compared by order", value.place, "compare with a value")
         elif key.text in ("is", "one_of"):
             parts.append(Is(field, _values(field, value.items if isinstance(value, Items) else [value], problems)))
         elif key.text in ("is_not", "none_of"):
@@ -106,7 +106,7 @@ def _of_families(field: str, node: Node, problems: Problems) -> Condition:
         if text in known:
             parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
-            problems.say(f"`{text}` is no family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
+            problems.say(f"`{text}` is not a family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
     return parts[0] if len(parts) == 1 else Any(tuple(parts)) if parts else NEVER
 
 
@@ -115,7 +115,7 @@ def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
     node = entry.get(key)
     condition = Always(TRUE) if node is None else parse_condition(node, problems)
     if node is not None and any(isinstance(part, (Every, Some, Same, Count, InMatrix)) for part in walk(condition)):
-        problems.say(f"`{key}` is asked of one node at a time", node.place, "name the field itself: `{nodes.virtual: true}`")
+        problems.say(f"`{key}` is evaluated for one node at a time", node.place, "use the field directly: `{nodes.virtual: true}`")
     return condition
 
 
@@ -141,7 +141,7 @@ def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | 
     found: list[Value | _Absent] = []
     for node in nodes:
         if not isinstance(node, Scalar):
-            problems.say(f"`{field}` is compared with plain values", node.place)
+            problems.say(f"`{field}` must be compared with plain values", node.place)
             continue
         try:
             found.append(FIELDS[field].parse(node.text))
@@ -171,7 +171,7 @@ def _quantified(node: Node, problems: Problems, word: str) -> tuple[str, Conditi
     for key, value in pairs:
         if key.text == "if_empty" and word == "every":
             if not isinstance(value, Scalar) or value.text not in IF_EMPTY:
-                problems.say("`if_empty` is `holds`, `fails` or `unknown`", value.place)
+                problems.say("`if_empty` must be `holds`, `fails` or `unknown`", value.place)
             else:
                 if_empty = IF_EMPTY[value.text]
         else:

@@ -29,7 +29,9 @@ def _default(entry: Table, problems: Problems) -> Default:
         problems.say("`if_so` needs a `question`", place_of(entry, "if_so"), "write the question that checks the assumption")
     doubted = texts_of(entry, "ask_for", problems)
     if entry.get("builds") is not None and not doubted:
-        problems.say("`builds` needs `ask_for`", place_of(entry, "builds"), "name the updates that are not assumed beside a build")
+        problems.say(
+            "`builds` needs `ask_for`", place_of(entry, "builds"), "list the update fields that must not be assumed when a build is known"
+        )
     return Default(
         says=text_of(entry, "says", problems),
         values={} if doubted and entry.get("assume") is None else dict(_assumed(entry, problems)),
@@ -50,7 +52,7 @@ def _assumed(entry: Table, problems: Problems) -> Iterator[tuple[str, Usual]]:
     for key, node in pairs_of(entry, "assume", problems):
         if key.text in LISTINGS:
             if key.text == "nodes" or not isinstance(node, Scalar) or node.text != "none":
-                problems.say(f"this cannot be assumed of `{key.text}`", node.place, "a listing other than `nodes` can be assumed `none`")
+                problems.say(f"this cannot be assumed for `{key.text}`", node.place, "a listing other than `nodes` can be assumed `none`")
             yield key.text, (ABSENT,)
         elif is_field(key.text, key.place, problems):
             if FIELDS[key.text].listing not in (None, "nodes"):
@@ -70,7 +72,7 @@ def _range(field: str, node: Table, problems: Problems) -> Usual:
     known_keys(node, ("from", "to"), problems)
     first, last = (number_of(node, key, problems) if needed(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
-        problems.say(f"a range is for a field of whole numbers, and spans at most {RANGE_MAX}", node.place, "list the values")
+        problems.say(f"a range requires an integer field and can span at most {RANGE_MAX}", node.place, "list the values")
         return ()
     step = 1 if first <= last else -1
     return tuple(range(first, last + step, step))
@@ -82,7 +84,7 @@ def parse_fewest_nodes(file: Table, problems: Problems) -> list[NodeCount]:
     for entry in table_entries(file, "fewest_nodes", ("when", "nodes", "one_for_each"), problems):
         field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
         if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
-            problems.say(f"`{field}` is no number of the whole deployment", place_of(entry, "one_for_each"))
+            problems.say(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
         nodes = number_of(entry, "nodes", problems) if needed(entry, "nodes", problems) else 0
         found.append(NodeCount(parse_scope(entry, "when", problems), nodes, field))
     return found

@@ -37,8 +37,8 @@ def _rules(entry: Table, problems: Problems) -> Iterator[Rule]:
         known_keys(node, ("value_of",), problems)
         source = field_of(node, problems, "value_of")
         if source and (not usual or FIELDS[source].listing or source not in dict(tests) or FIELDS[source].kind != FIELDS[key.text].kind):
-            hint = "name a field of the whole deployment that `when` tests and that is of the same kind, and write `usual: true`"
-            problems.say(f"the value of `{source}` cannot be taken", node.place, hint)
+            hint = "use a deployment-level field of the same kind that `when` tests, and add `usual: true`"
+            problems.say(f"the value of `{source}` cannot be copied", node.place, hint)
         yield Rule(key.text, ABSENT, tests, why, usual, source, rank)
 
 
@@ -60,5 +60,5 @@ def _tests(entry: Table, problems: Problems, *, of_node: bool) -> tuple[tuple[st
             tests[key] = All((tests[key], test)) if key in tests else test
         elif len(problems) == before:
             hint = "write one entry for each alternative"
-            problems.say("each part of `when` tests one field of the deployment or of a node", place_of(entry, "when"), hint)
+            problems.say("each part of `when` must test one field of the deployment or of a node", place_of(entry, "when"), hint)
     return tuple((field, test) for (field, _), test in tests.items())

@@ -25,7 +25,7 @@ def number_of(entry: Table, key: str, problems: Problems, default: int = 0) -> i
     if isinstance(node, Scalar) and node.text.isascii() and node.text.isdecimal() and len(node.text) < 10:
         return int(node.text)
     if node is not None:
-        problems.say(f"`{key}` is a whole number", node.place)
+        problems.say(f"`{key}` must be a whole number", node.place)
     return default
 
 
@@ -78,7 +78,7 @@ def pairs_of(entry: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
     """Return the pairs of a mapping from fields that must be there."""
     node = entry.get(key)
     if not isinstance(node, Table) or not node.pairs:
-        problems.say(f"`{key}` is a mapping of fields to values", place_of(entry, key), f"write `{key}: {{nodes.virtual: false}}`")
+        problems.say(f"`{key}` must be a mapping of fields to values", place_of(entry, key), f"write `{key}: {{nodes.virtual: false}}`")
         return []
     return node.pairs
 

@@ -45,7 +45,7 @@ def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
     for key, _ in values.pairs:
         if key.text not in FIELDS or FIELDS[key.text].kind != "name":
             hint = near(key.text, FIELDS, "a new field lists its own `values` under `fields:`")
-            problems.say(f"`{key.text}` is no field that has named values", key.place, hint)
+            problems.say(f"`{key.text}` is not a field with named values", key.place, hint)
             continue
         for entry in entries_of(values, key.text, "id", problems):
             yield (_value if entry.get("family") is None else _family)(key.text, entry, problems)
@@ -70,7 +70,7 @@ def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[T
     node = table.get(key)
     items = [] if node is None else node.items if isinstance(node, Items) else [node]
     if any(isinstance(item, Items) for item in items):
-        problems.say(f"an entry of `{key}` is a text or a mapping", place_of(table, key))
+        problems.say(f"an entry of `{key}` must be a text or a mapping", place_of(table, key))
     written = (item for item in items if not isinstance(item, Items))
     return [item if isinstance(item, Table) else Table([(Scalar(short, item.place), item)], item.place) for item in written]
 
@@ -79,7 +79,9 @@ def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
     """Return a text that must be fit to be a value."""
     if text in _RESERVED or (text and not _ID.fullmatch(text)):
         problems.say(
-            f"`{text}` is no identifier", place_of(entry, key), f"use small letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}"
+            f"`{text}` is not a valid identifier",
+            place_of(entry, key),
+            f"use lower-case letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}",
         )
     return text
 
@@ -123,7 +125,9 @@ def _series(field: str, family: str, prefix: str, entry: Table, problems: Proble
         if target in FIELDS and FIELDS[target].kind == kind:
             implies.append((target, mark))
         elif target:
-            problems.say(f"`{target}` is no field of the kind `{kind}`", place_of(entry, key), near(target, FIELDS, "name such a field"))
+            problems.say(
+                f"`{target}` is not a field of the kind `{kind}`", place_of(entry, key), near(target, FIELDS, "use a field of that kind")
+            )
     return named._replace(
         short=named.short.replace(RELEASE, SERIES),
         full=named.full.replace(RELEASE, SERIES),
@@ -150,10 +154,10 @@ def check_references(field: str, entry: Table, problems: Problems) -> None:
     """Report what the entry of a value refers to and no pack defines. Call it when the catalogue has the values of all packs."""
     family, below = optional_text(entry, "family"), optional_text(entry, "built_on")
     if family and field == _PRODUCT_RELEASE and family not in FIELDS[_PRODUCT].values:
-        problems.say(f"`{family}` is no product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")
+        problems.say(f"`{family}` is not a product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")
     if below and (below not in FIELDS[field].values or below == optional_text(entry, "id")):
         hint = near(below, FIELDS[field].values, "`built_on` names another value of the same field")
-        problems.say(f"`{below}` is no other value of `{field}`", place_of(entry, "built_on"), hint)
+        problems.say(f"`{below}` is not another value of `{field}`", place_of(entry, "built_on"), hint)
     implied = entry.get("implies")
     for key, node in implied.pairs if isinstance(implied, Table) else ():
         if key.text not in FIELDS:

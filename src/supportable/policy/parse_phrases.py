@@ -134,12 +134,12 @@ class _Reader:
         for item in _items(node):
             try:
                 if not isinstance(item, Scalar):
-                    raise TemplateError("it is no text: put it in quotes")
+                    raise TemplateError("it is not a string; put it in quotes")
                 template = parse_template(item.text, self.terms)
                 for slot in slots_of(template):
                     _check_slot(slot)
             except TemplateError as error:
-                self.problems.say(f"this is no template: {error}", item.place, "see `Templates` in docs/phrases.md")
+                self.problems.say(f"invalid template: {error}", item.place, "see `Templates` in docs/phrases.md")
             else:
                 yield template
 
@@ -170,7 +170,9 @@ class _Reader:
     def _formula(self, text: str, node: Node) -> Formula:
         terms = [[factor.strip() for factor in term.split("*")] for term in text.split("+")]
         if not all(_FACTOR.fullmatch(factor) for term in terms for factor in term):
-            self.problems.say(f"`{text}` is no formula", node.place, "write slots and whole numbers with `+` and `*`: `$1 * $2 + 1`")
+            self.problems.say(
+                f"`{text}` is not a valid formula", node.place, "write slots and whole numbers with `+` and `*`: `$1 * $2 + 1`"
+            )
             return Formula(())
         return Formula(tuple(tuple(int(factor) if factor.isdecimal() else factor for factor in term) for term in terms))
 
@@ -189,9 +191,9 @@ class _Reader:
 def _check_slot(slot: str) -> None:
     field, _, value = slot.partition("=")
     if slot not in AMOUNTS and field not in FIELDS:
-        raise TemplateError(f"`{{{slot}}}` is no slot; slots are {', '.join(AMOUNTS)}, or a field")
+        raise TemplateError(f"`{{{slot}}}` is not a slot; slots are {', '.join(AMOUNTS)}, or a field")
     if value and value not in (*FIELDS[field].values, *FIELDS[field].family_names):
-        raise TemplateError(f"`{value}` is no value or family of `{field}`")
+        raise TemplateError(f"`{value}` is not a value or family of `{field}`")
 
 
 def _items(node: Node | None) -> list[Node]:

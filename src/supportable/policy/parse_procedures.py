@@ -86,7 +86,9 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         text_of(entry, "source", problems)
         if field and FIELDS[field].kind not in ("version", "integer"):
-            problems.say(f"`{field}` holds neither versions nor numbers", place_of(entry, "field"), "list named releases under `values`")
+            problems.say(
+                f"`{field}` is neither a version nor an integer field", place_of(entry, "field"), "list named releases under `values`"
+            )
         elif field:
             releases = (
                 _release(row, field, name, problems) for row in table_entries(entry, "releases", ("release", "name", "out"), problems)
@@ -110,7 +112,7 @@ def _release(row: Table, field: str, name: str, problems: Problems) -> Release |
         problems.say("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
         return None
     if out and not is_day(out):
-        problems.say(f"`{out}` is not a day", place_of(row, "out"), "write year-month-day")
+        problems.say(f"`{out}` is not a date", place_of(row, "out"), "write YYYY-MM-DD")
     value = value_of(field, node, problems)
     return None if isinstance(value, _Absent) else Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), out)
 
@@ -122,6 +124,6 @@ def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:
         after, how, source = parse_scope(entry, "after", problems), text_of(entry, "how", problems), _source(entry, problems)
         for field, value in facts_of(entry, "set", problems).items():
             if FIELDS[field].kind != "boolean" or FIELDS[field].listing != "nodes":
-                problems.say(f"`{field}` is no setting of a node", place_of(entry, "set"), "name a node's field that is `true` or `false`")
+                problems.say(f"`{field}` is not a node setting", place_of(entry, "set"), "use a node field that must be `true` or `false`")
             found.append(Setting(after, field, value is True, how, source))
     return found

@@ -35,7 +35,7 @@ def _question(entry: Table, problems: Problems) -> Needed:
             hint = near(name, (*FIELDS, *PLACES), f"use a field, or one of {', '.join(PLACES)}")
             problems.say(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
     if not any(entry.get(key) for key in _FIELD_LISTS):
-        problems.say("any requirement would answer this question", entry.place, f"name its fields under one of {', '.join(_FIELD_LISTS)}")
+        problems.say("any requirement would answer this question", entry.place, f"list its fields under one of {', '.join(_FIELD_LISTS)}")
     return Needed(
         id=text_of(entry, "id", problems),
         question=text_of(entry, "text", problems),

@@ -24,19 +24,19 @@ def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, 
     rules: dict[str, TopicRule] = {}
     for file in files:
         if not isinstance(file, Table):
-            problems.say("a file of rules about topics is a mapping", file.place, "start with `parts:`")
+            problems.say("a topic rule file must be a mapping", file.place, "start with `parts:`")
             continue
         known_keys(file, ("parts",), problems)
         for group in tables_of(file, "parts", problems):
             known_keys(group, ("of", "example", "examples", "rules"), problems)
             parent = text_of(group, "of", problems)
             if parent not in clauses:
-                problems.say(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "name a clause of this pack"))
+                problems.say(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "use a clause of this pack"))
                 continue
             tested_on = _group(group, problems) if examples else None
             for rule in (_rule(entry, parent, problems) for entry in tables_of(group, "rules", problems)):
                 if rule.id in rules or rule.id in clauses:
-                    problems.say(f"clause `{rule.id}` is written twice", rule.place, "give one of them an `id` of its own")
+                    problems.say(f"clause `{rule.id}` is defined twice", rule.place, "give one of them its own `id`")
                 elif rule.uses:
                     rules[rule.id] = rule._replace(group=tested_on) if examples else rule._replace(examples=())
     return tuple(rules.values())

@@ -49,7 +49,7 @@ def _check_names(pack: Pack, place: Place) -> Iterator[Problem]:
     seen: dict[str, Place] = {}
     for clause in pack.clauses:
         if clause.id in seen:
-            yield Problem(f"clause `{clause.id}` is written twice", clause.place, f"it stands first at {seen[clause.id]}")
+            yield Problem(f"clause `{clause.id}` is defined twice", clause.place, f"it is first defined at {seen[clause.id]}")
         seen.setdefault(clause.id, clause.place)
     for what, ids in (
         ("tier", [one.id for one in pack.tiers]),
@@ -57,10 +57,10 @@ def _check_names(pack: Pack, place: Place) -> Iterator[Problem]:
         ("matrix", [one.id for one in pack.matrices]),
     ):
         for one in dict.fromkeys(one for one in ids if ids.count(one) > 1):
-            yield Problem(f"{what} `{one}` is written twice", place, "keep one of them")
+            yield Problem(f"{what} `{one}` is defined twice", place, "keep one of them")
     levels = [tier.level for tier in pack.tiers]
     if levels != sorted(levels, reverse=True):
-        yield Problem("the tiers do not stand best first", place, "order them by level: full, limited, unsupported")
+        yield Problem("the tiers are not ordered best first", place, "order them by level: full, limited, unsupported")
 
 
 def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[Problem]:
@@ -71,24 +71,26 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[Proble
         if other.clause not in [one.id for one in pack.clauses]:
             yield Problem(f"unknown clause `{other.clause}`", place, _near(other.clause, [one.id for one in pack.clauses]))
         elif any(back.clause == clause.id for one in pack.clauses if one.id == other.clause for back in one.yields_to):
-            yield Problem(f"`{clause.id}` and `{other.clause}` yield to each other", place, "only one of them can prevail")
+            yield Problem(f"`{clause.id}` and `{other.clause}` yield to each other", place, "only one of them can take precedence")
     if clause.caps is not None and pack.tiers and clause.caps == pack.tiers[0].id:
-        yield Problem(f"`{clause.id}` caps at the best tier", place, "name the tier that remains when the requirement does not hold")
+        yield Problem(f"`{clause.id}` caps at the best tier", place, "specify the tier that applies if the requirement does not hold")
     if clause.kind == "requirement" and examples:
         kinds = {example.kind for example in clause.examples}
         missing = [kind for kind in _EXAMPLE_KINDS if kind not in kinds and not _cannot(clause, kind, pack)]
         if missing:
-            yield Problem(f"`{clause.id}` has no example for {', '.join(missing)}", place, "a requirement has examples of all three kinds")
+            yield Problem(
+                f"`{clause.id}` has no example for {', '.join(missing)}", place, "a requirement needs examples of all three kinds"
+            )
     if any(matrix.dated and matrix.id in matrices_read(clause) for matrix in pack.matrices):
         for example in clause.examples:
             if example.as_of is None:
-                yield Problem("the clause asks a table with dates, and the example has none", example.place, "add `as_of: year-month-day`")
+                yield Problem("the clause uses a table with dates, but the example has no date", example.place, "add `as_of: YYYY-MM-DD`")
     yield from _check_component(clause)
     if clause.offer is not None:
         for lifted in clause.offer.lifts:
             if lifted not in [one.id for one in pack.clauses if one.kind == "requirement"]:
                 known = [one.id for one in pack.clauses if one.kind == "requirement"]
-                yield Problem(f"`offer` lifts `{lifted}`, which is no requirement of this pack", place, _near(lifted, known))
+                yield Problem(f"`offer` lifts `{lifted}`, which is not a requirement of this pack", place, _near(lifted, known))
     for condition in (clause.applies, clause.requires, clause.offer and clause.offer.bought):
         if condition is not None:
             yield from _check_condition(condition, None, pack, place)
@@ -101,7 +103,7 @@ def _check_component(clause: Clause) -> Iterator[Problem]:
     if not {"{", "}"}.isdisjoint(CLUSTER_SERVICE.fill(clause.brief)):
         yield Problem(f"the `brief` of `{clause.id}` has an unknown placeholder", clause.place, "use {component} and {maker}")
     if clause.brief and not clause.components:
-        yield Problem(f"`{clause.id}` has a `brief` and no `component`", clause.place, "name the kinds of component that it is shown for")
+        yield Problem(f"`{clause.id}` has a `brief` but no `component`", clause.place, "list the kinds of component that it is shown for")
 
 
 def _cannot(clause: Clause, kind: str, pack: Pack) -> bool:
@@ -124,7 +126,7 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
         case Is(field) | Order(field) | Present(field):
             yield from _check_scope(field, listing, place)
             if isinstance(condition, Order) and not FIELDS[field].comparable:
-                yield Problem(f"`{field}` has no order", place, "compare it with `is` or `one_of`")
+                yield Problem(f"the values of `{field}` are not ordered", place, "compare it with `is` or `one_of`")
         case All(parts) | Any(parts):
             for part in parts:
                 yield from _check_condition(part, listing, pack, place)
@@ -132,7 +134,7 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
             yield from _check_condition(part, listing, pack, place)
         case Every(inner, part) | Some(inner, part):
             if listing is not None:
-                yield Problem(f"`{inner}` is asked about below `{listing}`", place, "put the two conditions side by side")
+                yield Problem(f"`{inner}` cannot be nested in `{listing}`", place, "put the two conditions side by side")
             yield from _check_condition(part, inner, pack, place)
         case InMatrix(name):
             matrix = next((one for one in pack.matrices if one.id == name), None)
@@ -144,7 +146,7 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
                         yield from _check_scope(column, listing, place)
         case Same() | Count():
             if listing is not None:
-                yield Problem("`same` and `count` are about a whole listing", place, f"move it out of the condition on `{listing}`")
+                yield Problem("`same` and `count` apply to a whole listing", place, f"move it out of the condition on `{listing}`")
         case Always():
             pass
 
@@ -152,7 +154,7 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
 def _check_scope(field: str, listing: str | None, place: Place) -> Iterator[Problem]:
     own = FIELDS[field].listing
     if own is not None and own != listing:
-        yield Problem(f"`{field}` belongs to each of the {own}", place, f"say of which: `every: {{{own}: ...}}` or `some: {{{own}: ...}}`")
+        yield Problem(f"`{field}` belongs to each of the {own}", place, f"wrap it in `every: {{{own}: ...}}` or `some: {{{own}: ...}}`")
 
 
 def _check_matrices(pack: Pack, place: Place) -> Iterator[Problem]:
@@ -168,12 +170,14 @@ def _check_matrices(pack: Pack, place: Place) -> Iterator[Problem]:
 def _check_rows(matrix: Matrix, place: Place) -> Iterator[Problem]:
     ids = [row.id for row in matrix.rows]
     for one in dict.fromkeys(one for one in ids if ids.count(one) > 1):
-        yield Problem(f"row `{one}` of matrix `{matrix.id}` is written twice", place, "give each row its own id")
+        yield Problem(f"row `{one}` of matrix `{matrix.id}` is defined twice", place, "give each row its own id")
     for row in matrix.rows:
         for cell in row.cells:
             if isinstance(cell, Order) and not FIELDS[cell.field].comparable:
                 yield Problem(
-                    f"`{cell.field}` has no order (row `{row.id}` of matrix `{matrix.id}`)", place, "write a value or a list of values"
+                    f"the values of `{cell.field}` are not ordered (row `{row.id}` of matrix `{matrix.id}`)",
+                    place,
+                    "write a value or a list of values",
                 )
 
 

@@ -72,7 +72,7 @@ _REPOSITORY = re.compile(r"[A-Za-z0-9._-]+/[A-Za-z0-9._-]+")
 def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
     """Return what the file holds; what is wrong with it goes into `problems`."""
     if not isinstance(tree, Table):
-        problems.say("the upkeep of a pack is a mapping", tree.place, "write `kept_in:` and `looked_for:`")
+        problems.say("`upkeep.yaml` must be a mapping", tree.place, "write `kept_in:` and `looked_for:`")
         return Upkeep()
     known_keys(tree, ("kept_in", "looked_for"), problems)
     return Upkeep(
@@ -84,7 +84,7 @@ def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
 def _entries(tree: Table, key: str, problems: Problems) -> list[Table]:
     written = tree.get(key)
     if written is not None and not (isinstance(written, Items) and all(isinstance(one, Table) for one in written.items)):
-        problems.say(f"`{key}` is a list of mappings", written.place, f"write `{key}:` and one `- ...` an entry")
+        problems.say(f"`{key}` must be a list of mappings", written.place, f"write `{key}:` and one `- ...` per entry")
     return [one for one in written.items if isinstance(one, Table)] if isinstance(written, Items) else []
 
 
@@ -96,13 +96,13 @@ def _kept(entry: Table, pack: Pack, problems: Problems) -> Kept:
     commit, branch = (_text(entry, key, problems) if entry.get(key) is not None else "" for key in ("commit", "branch"))
     _check_names([document] if document else [], [one.id for one in pack.documents], (entry, "document"), problems)
     if repository and not _REPOSITORY.fullmatch(repository):
-        problems.say(f"`{repository}` is no repository", place_of(entry, "repository"), "write OWNER/NAME")
+        problems.say(f"`{repository}` is not a repository name", place_of(entry, "repository"), "write OWNER/NAME")
     for path in (path for path in paths if path.startswith("/") or ".." in path.split("/")):
-        problems.say(f"`{path}` leaves the repository", place_of(entry, "path"), "write the path inside the repository")
+        problems.say(f"`{path}` is outside the repository", place_of(entry, "path"), "write the path inside the repository")
     if commit and not _COMMIT.fullmatch(commit):
-        problems.say(f"`{commit}` is no commit", place_of(entry, "commit"), "write 7 to 40 hexadecimal digits")
+        problems.say(f"`{commit}` is not a commit hash", place_of(entry, "commit"), "write 7 to 40 hexadecimal digits")
     if branch and not _BRANCH.fullmatch(branch):
-        problems.say(f"`{branch}` is no branch", place_of(entry, "branch"), "write its name, such as maintenance/12")
+        problems.say(f"`{branch}` is not a branch name", place_of(entry, "branch"), "write its name, such as maintenance/12")
     return Kept(document=document, repository=repository, path=paths[0], commit=commit, branch=branch, parts=tuple(paths[1:]))
 
 
@@ -110,9 +110,9 @@ def _looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
     known_keys(entry, ("text", "day", "about", "clauses", "differs"), problems)
     text, day, about = _text(entry, "text", problems), _text(entry, "day", problems), entry.get("about")
     if day and not is_day(day):
-        problems.say(f"`{day}` is not a day", place_of(entry, "day"), "write year-month-day, for example 2026-01-31")
+        problems.say(f"`{day}` is not a date", place_of(entry, "day"), "write YYYY-MM-DD, for example 2026-01-31")
     if not isinstance(about, Table) or not about.pairs:
-        problems.say("`about` is a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
+        problems.say("`about` must be a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
     tests: list[tuple[str, Condition]] = []
     for key, node in about.pairs if isinstance(about, Table) else ():
         if key.text in FIELDS:
@@ -122,11 +122,11 @@ def _looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
     written = entry.get("clauses")
     clauses = tuple(one.text for one in written.items if not isinstance(one, Items | Table)) if isinstance(written, Items) else ()
     if written is not None and not clauses:
-        problems.say("`clauses` is a list of ids", written.place, "write `clauses: [ID]`, or leave it out")
+        problems.say("`clauses` must be a list of ids", written.place, "write `clauses: [ID]`, or leave it out")
     _check_names(clauses, [one.id for one in pack.clauses], (entry, "clauses"), problems)
     differs = _text(entry, "differs", problems) if entry.get("differs") is not None else ""
     if differs and not (differs in FIELDS and FIELDS[differs].listing == "nodes"):
-        problems.say(f"`{differs}` is no field of the nodes", place_of(entry, "differs"), "write one, such as nodes.os.minor_release")
+        problems.say(f"`{differs}` is not a node field", place_of(entry, "differs"), "use one such as nodes.os.minor_release")
     return LookedFor(text=text, day=day, about=tuple(tests), clauses=clauses, differs=differs)
 
 

@@ -26,7 +26,7 @@ class SigningKey(NamedTuple):
 def publish_feed(packs: Sequence[Path], feed: Path, key: SigningKey, *, days: int, today: str) -> str:
     """Check the packs in these folders as `policy update` will, and publish them for so many days."""
     if feed.resolve() in key.path.resolve().parents:
-        raise UsageError("the private key is inside the feed, where everybody could read it", None, "keep it in another folder")
+        raise UsageError("the private key is inside the feed, where anyone could read it", None, "keep it in another folder")
     signer = None if key.create else keys.load_signer(key.path, key.password)
     files = {folder.resolve().name: files_of(folder) for folder in packs}
     checked_packs(files, today=today)
@@ -39,7 +39,7 @@ def publish_feed(packs: Sequence[Path], feed: Path, key: SigningKey, *, days: in
     lines = [f"Created the private key {key.path}. Keep it secret, and keep a copy."] if key.create else []
     lines += [
         f"Published {counted(len(files), 'pack')} in {feed}. The feed expires on {expires.date()}; publish again before then.",
-        "Give users this command by another route than the feed:",
+        "Send users this command, separately from the feed:",
         f"  supportable policy update ADDRESS --trust {keys.fingerprint_of(signer.public_key)}",
     ]
     return "\n".join(lines) + "\n"

@@ -30,7 +30,7 @@ _REFUSALS: tuple[tuple[type[Exception] | tuple[type[Exception], ...], str, str],
     ((exceptions.LengthOrHashMismatchError, exceptions.DownloadLengthMismatchError), "a file was changed after it was signed", _AGAIN),
     (exceptions.RepositoryError, "its metadata is damaged", _AGAIN),
     (exceptions.SlowRetrievalError, "the server did not answer in time", "try again later"),
-    (exceptions.DownloadError, "it could not be read to its end", "check the address, the proxy and the server's certificate"),
+    (exceptions.DownloadError, "the download failed", "check the address, the proxy and the server's certificate"),
 )
 
 
@@ -64,11 +64,11 @@ def fetch_packs(source: str, keys: Path, trust: str, into: Path) -> tuple[Path, 
         updater = Updater(str(keys / key), f"{base}metadata", str(into), f"{base}targets", fetcher, bootstrap=root)
         target = updater.get_targetinfo(ARCHIVE)
         if target is None:
-            raise _refused(source, "it holds no packs", "ask the publisher for the address")
+            raise _refused(source, "it contains no packs", "ask the publisher for the address")
         return Path(updater.download_target(target)), key
     except exceptions.DownloadHTTPError as error:
-        what = "a file of it is missing" if error.status_code == 404 else f"the server answered with status {error.status_code}"
-        raise _refused(source, what, "name the folder that holds `metadata` and `targets`, and copy all of it") from None
+        what = "a file is missing" if error.status_code == 404 else f"the server answered with status {error.status_code}"
+        raise _refused(source, what, "specify the folder that contains `metadata` and `targets`, and copy all of it") from None
     except (exceptions.RepositoryError, exceptions.DownloadError) as error:
         raise next(_refused(source, why, hint) for kind, why, hint in _REFUSALS if isinstance(error, kind)) from None
     except OSError as error:
@@ -97,7 +97,7 @@ def _trusted_signer(root: bytes, keys: Path, trust: str) -> str:
                 raise exceptions.UnsignedMetadataError("root") from None
             return fingerprint
     # The feed's own fingerprint is not shown: whoever copied it from here would have verified nothing.
-    what = "the key that you named" if trust else "a key that you trust"
+    what = "the key that you specified" if trust else "a key that you trust"
     hint = "get the key's fingerprint from the publisher, not from the feed, and add `--trust FINGERPRINT`"
     raise SupportableError(f"the feed is not signed with {what}", None, hint)
 

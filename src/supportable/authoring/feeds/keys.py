@@ -26,14 +26,14 @@ def parse_fingerprint(text: str) -> str:
     """Return a fingerprint as somebody typed it, in its usual form."""
     plain = re.sub(r"[\s:]", "", text.casefold())
     if not _FINGERPRINT.fullmatch(plain):
-        raise UsageError(f"`{text}` is not the fingerprint of a key", None, "ask the publisher for it: it has 64 hexadecimal digits")
+        raise UsageError(f"`{text}` is not a key fingerprint", None, "ask the publisher for it: it has 64 hexadecimal digits")
     return plain
 
 
 def create_key(path: Path, password: str) -> None:
     """Write a new private key that only its owner can read. An existing file is never replaced."""
     if path.exists():
-        raise UsageError(f"`{path}` already exists", None, "leave out `--new-key` to sign with it")
+        raise UsageError(f"`{path}` already exists", None, "omit `--new-key` to sign with it")
     protection = serialization.BestAvailableEncryption(password.encode()) if password else serialization.NoEncryption()
     save_files(
         [(path, Ed25519PrivateKey.generate().private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, protection))]
@@ -48,5 +48,5 @@ def load_signer(path: Path, password: str) -> CryptoSigner:
     except OSError as error:
         raise UsageError(f"the key `{path}` cannot be read: {reason_of(error)}", None, "add `--new-key` to create one") from None
     except (ValueError, TypeError, UnsupportedAlgorithm):
-        hint = "name a private key in PEM format, and put its password, if it has one, into SUPPORTABLE_KEY_PASSWORD"
+        hint = "specify a private key in PEM format, and set SUPPORTABLE_KEY_PASSWORD if it has a password"
         raise UsageError(f"`{path}` is not a private key, or its password is missing or wrong", None, hint) from None

@@ -38,14 +38,16 @@ def publish(packs: Mapping[str, Mapping[str, bytes]], feed: Path, signer: Crypto
             (feed / name).parent.mkdir(parents=True, exist_ok=True)
             save_public(feed / name, data)
     except OSError as error:
-        raise SupportableError(f"`{feed}` cannot be written: {reason_of(error)}", None, "what was published before is unchanged") from None
+        raise SupportableError(
+            f"`{feed}` cannot be written: {reason_of(error)}", None, "the previously published feed is unchanged"
+        ) from None
 
 
 def _previous_version(feed: Path, signer: CryptoSigner) -> int:
     """Return the version that the folder holds, 0 for none; refuse a folder that is not this key's feed."""
     if not (feed / FIRST_ROOT).is_file():
         if feed.exists() and any(entry.name != "metadata" and not entry.name.startswith(".") for entry in feed.iterdir()):
-            raise UsageError(f"`{feed}` is neither empty nor a feed", None, "name a new folder")
+            raise UsageError(f"`{feed}` is neither empty nor a feed", None, "specify a new folder")
         return 0
     try:
         root = Metadata[Root].from_bytes((feed / FIRST_ROOT).read_bytes()).signed

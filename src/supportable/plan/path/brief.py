@@ -29,18 +29,18 @@ def order_of(path: Path, steps: Sequence[Done], *, machine: bool) -> tuple[tuple
     machines = whole is not None and any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
     own = [one.procedure.order for one in steps if one.procedure is not None and one.procedure.order]
     if own:
-        return (), " ".join(dict.fromkeys(["Take the steps in the order above."] * (len(steps) > 1) + own))
+        return (), " ".join(dict.fromkeys(["Follow the steps in the order above."] * (len(steps) > 1) + own))
     if not (path.blocked or machines or any(one.beside or (one.procedure is not None and one.procedure.beside) for one in steps)):
         return tuple(_stages(path)), " ".join(_on_the_way(path))
     before = [str(number) for number, _ in enumerate(takewhile(lambda one: one.step.field not in (*MACHINES, *LARGE), steps), 1)]
-    first = f"Do {joined(before)} first. " if 0 < len(before) < len(steps) else ""
-    old = "" if path.start.met else " The old one is without full support until then."
-    return (), f"{first}Build the new {'machine' if machine else 'cluster'} beside the old one, then move over.{old}"
+    first = f"Complete step{'s' * (len(before) > 1)} {joined(before)} first. " if 0 < len(before) < len(steps) else ""
+    old = "" if path.start.met else " The old one is not fully supported until then."
+    return (), f"{first}Build the new {'machine' if machine else 'cluster'} alongside the old one, then migrate.{old}"
 
 
 def _stages(path: Path) -> Iterator[str]:
     for stage in path.stages:
-        work = list(dict.fromkeys(work_words(*one) for one in stage.does)) or ["Validate what was changed"]
+        work = list(dict.fromkeys(work_words(*one) for one in stage.does)) or ["Validate the changes"]
         where = _where(stage)
         yield where + joined([one if not where and not at else inside(one) for at, one in enumerate(work)])
 
@@ -56,18 +56,18 @@ def _where(stage: Stage) -> str:
 def _on_the_way(path: Path) -> Iterator[str]:
     below = [step.number for step in path.below]
     if not below and path.start.met:
-        yield "No rule is broken on the way."
+        yield "All rules are met throughout the rollout."
     elif path.start.met:
-        yield f"In between a rule is broken: {_matter(path.below[0].after)}."
+        yield f"A rule is not met during the rollout: {_matter(path.below[0].after)}."
     else:
         mended = max(below, default=0) + 1
         last = next((at for at, stage in enumerate(path.stages, 1) if any(step.number == mended for step in stage.steps)), len(path.stages))
-        yield f"No rule is broken any more once {last if len(path.stages) > 1 else 'that'} is done."
+        yield f"All rules are met once {f'stage {last}' if len(path.stages) > 1 else 'this'} is complete."
     for one in deadlines(path):
         number = next(at for at, stage in enumerate(path.stages, 1) if any(step.number == one.step for step in stage.steps))
-        yield f"Have {number} done by {day_in_words(one.day)}."
+        yield f"Complete stage {number} by {day_in_words(one.day)}."
 
 
 def _matter(at: At) -> str:
     asked = dict.fromkeys(issuer_name(one.requirement.pack.issuer) for one in at.in_the_way)
-    return printable(f"{joined(list(asked))} ask{'s' if len(asked) == 1 else ''} for what only the last step brings")
+    return printable(f"{joined(list(asked))} require{'s' if len(asked) == 1 else ''} a change that comes only with the last step")

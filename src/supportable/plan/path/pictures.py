@@ -146,7 +146,9 @@ def _shown(path: Path) -> list[tuple[str, _Runs]]:
     of_whole = list(dict.fromkeys((one.field, one.item) for one in own if one.item not in nodes))
     found: list[tuple[str, _Runs]] = []
     if of_whole:
-        found.append(("the whole", lambda deployment: [(_named(field, item), _value(deployment, field, item)) for field, item in of_whole]))
+        found.append(
+            ("deployment", lambda deployment: [(_named(field, item), _value(deployment, field, item)) for field, item in of_whole])
+        )
     if of_nodes or any(step.out for step in path.steps):
         found += [(printable(one), _of_node(one, of_nodes)) for one in nodes]
     return found
@@ -178,7 +180,7 @@ def _look(looks: dict[object, Look], runs: Sequence[tuple[str, Current]] | None)
     if key not in looks:
         number = len(looks)
         words = tuple(f"{field} {'not known' if value is None else held_words(value)}" for field, value in runs)
-        looks[key] = Look(f"runs-{number % PATTERNS}", _letters(number), words or ("as they are",))
+        looks[key] = Look(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
     return looks[key]
 
 
@@ -219,7 +221,7 @@ def _pieces(shown: Sequence[_One], edges: Sequence[int], told: Callable[[_One], 
     return tuple(found)
 
 
-_KINDS = {"whole": "change", "roll": "roll", "together": "at once", "validate": "validate"}
+_KINDS = {"whole": "change", "roll": "rolling", "together": "at once", "validate": "validate"}
 
 
 def _heads(path: Path, edges: Sequence[int]) -> list[Heading]:

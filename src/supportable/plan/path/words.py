@@ -109,14 +109,14 @@ def path_page(path: Path) -> PathPage:
 def _answer(path: Path) -> str:
     level = path.level.word
     if path.blocked:
-        return "there is no order of stages that leads there: each breaks a rule of what goes together"
+        return "no rollout order is possible: every order breaks a compatibility rule"
     if not path.stages:
-        return "nothing is to be done on the way but looking"
-    steps = f"the path has {counted(len(path.stages), 'stage')} and {counted(len(path.steps), 'step')}"
+        return "nothing needs to be changed, only checked"
+    steps = f"the rollout has {counted(len(path.stages), 'stage')} and {counted(len(path.steps), 'step')}"
     below = [step.number for step in path.below]
     if not below:
-        return f"{steps}; every deployment on the way is at {level}"
-    return f"{steps}; the deployment is below {level} after {'step' if len(below) == 1 else 'steps'} {ranges(below)}"
+        return f"{steps}; the support level stays {level} throughout"
+    return f"{steps}; the support level is below {level} after {'step' if len(below) == 1 else 'steps'} {ranges(below)}"
 
 
 def ranges(numbers: Sequence[int]) -> str:
@@ -152,16 +152,16 @@ def _notes(path: Path) -> Iterator[str]:
         return
     out = path.cost.interruptions
     if out:
-        yield f"nodes are out of the cluster {counted(out, 'time')} in all"
+        yield f"a node leaves the cluster {counted(out, 'time')} in total"
     if path.best:
-        yield "no order of rolling stages is better: fewest steps below the level, then fewest nodes out, then fewest steps"
+        yield "this is the best rolling order: fewest steps below the target level, then fewest node outages, then fewest steps"
     else:
-        yield "a better order may exist; it was not found in time"
+        yield "a better order may exist; the search reached its limit"
     if path.detours:
-        yield f"on the way {listed(path.detours)} {'is' if len(path.detours) == 1 else 'are'} brought to a value in between"
+        yield f"{listed(path.detours)} {'passes' if len(path.detours) == 1 else 'pass'} through an intermediate value"
     if path.beside is not None:
         works = "; ".join(dict.fromkeys(does for stage in path.beside.stages for does in _does(stage)))
-        yield f"with a second set of machines beside these, {_answer(path.beside)} ({works})"
+        yield f"with a second set of machines, {_answer(path.beside)} ({works})"
 
 
 def _looks(path: Path) -> str:
@@ -169,7 +169,7 @@ def _looks(path: Path) -> str:
         return ""
     fields = list(dict.fromkeys(field for (field, _), _ in path.looks))
     shown = [*fields[:6], *([f"{len(fields) - 6} more"] if len(fields) > 6 else [])]
-    return f"the path counts on what nobody knows from its first step on: {listed(shown)}; find that out first"
+    return f"the rollout relies on facts that are not known: {listed(shown)}; check them first"
 
 
 def _at(at: At) -> AtLines:
@@ -195,7 +195,7 @@ def until(at: AtLines) -> str:
 def clause_name(requirement: Requirement) -> str:
     """Return the id of a clause, or of a rule of the model."""
     clause = requirement.clause
-    return clause.id if clause.citation.document else f"rule {clause.id} of the model"
+    return clause.id if clause.citation.document else f"rule {clause.id} of the cost model"
 
 
 def issuers_say(standings: Iterable[Standing]) -> tuple[tuple[str, str], ...]:
@@ -203,10 +203,10 @@ def issuers_say(standings: Iterable[Standing]) -> tuple[tuple[str, str], ...]:
     alike: dict[tuple[str, str], list[str]] = {}
     for one in standings:
         if one.worst is not None and one.best is not None:
-            word = one.worst.word if one.worst == one.best else f"open ({one.worst.word} to {one.best.word})"
+            word = one.worst.word if one.worst == one.best else f"undecided ({one.worst.word} to {one.best.word})"
             alike.setdefault((word, state_at(one)), []).append(one.issuer)
     found = tuple((f"{word} for {listed(names)}", state) for (word, state), names in alike.items())
-    return found or (("no document says anything", "silent"),)
+    return found or (("no document applies", "silent"),)
 
 
 def _stages(path: Path) -> Iterator[StageLines]:
@@ -228,7 +228,7 @@ def _stages(path: Path) -> Iterator[StageLines]:
                 )
             )
             before = after
-        throughout = f"all the way {before.says}{until(before)}" if all(one.same for one in steps) else ""
+        throughout = f"throughout: {before.says}{until(before)}" if all(one.same for one in steps) else ""
         does = tuple(_does(stage))
         alone = stage.kind in ("whole", "validate") and len(does) == 1
         yield StageLines(number, stage.kind, *((does[0], ()) if alone else (_how(stage), does)), throughout, tuple(steps))
@@ -237,11 +237,11 @@ def _stages(path: Path) -> Iterator[StageLines]:
 def _how(stage: Stage) -> str:
     nodes = _names(stage.nodes)
     if stage.kind == "roll":
-        return f"Roll over {nodes}, {_NUMBERS.get(stage.at_once, str(stage.at_once))} at a time"
+        return f"Rolling change on {nodes}, {_NUMBERS.get(stage.at_once, str(stage.at_once))} at a time"
     if stage.kind == "together":
         # No order of single changes was allowed, or as good.
-        return f"At one moment{', with ' + nodes if nodes else ''}: all stopped, or by machines beside these that take over"
-    return "Validate" if stage.kind == "validate" else "For the whole, as one"
+        return f"All at once{' on ' + nodes if nodes else ''}: stop everything, or switch to new machines"
+    return "Validate" if stage.kind == "validate" else "For the whole deployment"
 
 
 def _does(stage: Stage) -> Iterator[str]:
@@ -255,12 +255,12 @@ def work_words(field: str, does: str, value: Current) -> str:
     """Return a piece of work in words, with the value that it leads to."""
     if does and value is not None and field in FIELDS:
         return done_words(does, field, value)
-    return does.replace("{value}", held_words(value)) if does else f"Have {field} at {held_words(value)}"
+    return does.replace("{value}", held_words(value)) if does else f"Set {field} to {held_words(value)}"
 
 
 def held_words(value: Current) -> str:
     """Return a value, or that it is not known."""
-    return "whatever it becomes" if value is None else value_words(value)
+    return "any value" if value is None else value_words(value)
 
 
 def _title(step: PathStep) -> str:
@@ -270,7 +270,7 @@ def _title(step: PathStep) -> str:
         return f"{nodes} leave{'s' if len(step.nodes) == 1 else ''} the cluster"
     if step.kind == "validate":
         kinds = [printable(one.item) for one in step.changes if one.field == RUN and one.item is not None]
-        return f"Validate{' what was changed: ' + listed(kinds) if kinds else ''}"
+        return f"Validate{' the changes: ' + listed(kinds) if kinds else ''}"
     told = _work(step)
     if step.kind == "back":
         return _back(step) + (f": {told}" if told else "")
@@ -278,7 +278,7 @@ def _title(step: PathStep) -> str:
 
 
 def _back(step: PathStep) -> str:
-    return f"{_names(step.nodes)} come{'s' if len(step.nodes) == 1 else ''} back"
+    return f"{_names(step.nodes)} rejoin{'s' if len(step.nodes) == 1 else ''} the cluster"
 
 
 def _work(step: PathStep) -> str:
@@ -288,7 +288,7 @@ def _work(step: PathStep) -> str:
 def _set(change: StepChange, step: PathStep) -> str:
     whose = f" of {printable(change.item)}" if change.item is not None and (step.nodes != (change.item,)) else ""
     came = "" if change.old is None else f" from {value_words(change.old)}"
-    return f"{change.field}{whose}{came} to {held_words(change.new)}" + (", on the way" if change.detour else "")
+    return f"{change.field}{whose}{came} to {held_words(change.new)}" + (" (intermediate)" if change.detour else "")
 
 
 def _beside(step: PathStep) -> Iterator[str]:
@@ -304,9 +304,9 @@ def _beside(step: PathStep) -> Iterator[str]:
             alike.setdefault((one.field, one.new), []).extend([one.item] if one.item is not None else [])
     for (field, value), items in alike.items():
         whose = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
-        yield f"have {field}{whose} at {value_words(value)}"
+        yield f"set {field}{whose} to {value_words(value)}"
     if left:
-        yield f"set anew as well, to whatever it becomes: {listed(list(left))}"
+        yield f"also reset, to any value: {listed(list(left))}"
 
 
 def deadlines(path: Path) -> tuple[Deadline, ...]:
@@ -324,9 +324,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
             past = number
             names = listed([clause_name(one) for one in then])
             why = f" ({names})" if names else ""
-            said = (
-                f"have step {number + 1} of the path done by {day}: after that day the deployment before it is below {path.level.word}{why}"
-            )
+            said = f"complete rollout step {number + 1} by {day}: otherwise the support level drops below {path.level.word}{why}"
             found.append(Deadline(day=day, step=number + 1, said=said, then=then))
     return tuple(found)
 
@@ -335,9 +333,9 @@ def _until(end: At, level: str) -> str:
     if end.last is None:
         return ""
     if end.last.day is None:
-        return f"after the last step nothing that is known ends {level}; that does not mean that it stays so"
+        return f"after the last step, no end date is known for {level} support; that is no guarantee that it will last"
     names = listed([clause_name(one) for one in end.last.then])
-    return f"after the last step it is at {level} until {end.last.day}" + (f" ({names})" if names else "")
+    return f"after the last step, the support level is {level} until {end.last.day}" + (f" ({names})" if names else "")
 
 
 def _broken(block: Block) -> str:

@@ -281,9 +281,9 @@ class Works:
         found: list[tuple[str, dict[str, Value | _Absent]]] = []
         for kind in sorted(records.open | records.run):
             if kind in records.run:
-                found.append((f"{kind}, validated on the way", {CHANGE: kind, RUN: self.run or ABSENT}))
+                found.append((f"{kind}, validated during the rollout", {CHANGE: kind, RUN: self.run or ABSENT}))
             if kind in records.open:
-                found.append((f"{kind}, on the way", {CHANGE: kind, RUN: ABSENT}))
+                found.append((f"{kind}, during the rollout", {CHANGE: kind, RUN: ABSENT}))
         return found
 
     def deployment(self, whole: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records) -> Deployment:

@@ -79,18 +79,20 @@ class Written(NamedTuple):
             inner = {name.text: (name, one) for name, one in value.pairs}
             if "items" not in inner or inner["items"][1].kind != "items":
                 self.refuse(
-                    f"`{listing}` is a list, or `partial: true` with `items:`", value, f"write `{listing}:` and one `- name: ...` an item"
+                    f"`{listing}` must be a list, or `partial: true` with `items:`",
+                    value,
+                    f"write `{listing}:` and one `- name: ...` per item",
                 )
             complete = "partial" in inner and inner["partial"][1].text == "false"
             table, (key, value) = value, inner["items"]
         if value.kind == "scalar" and value.text not in ("none", "[]"):
-            self.refuse(f"`{listing}` is a list", value, f"write `{listing}:` and one `- name: ...` an item, or `{listing}: none`")
+            self.refuse(f"`{listing}` must be a list", value, f"write `{listing}:` and one `- name: ...` per item, or `{listing}: none`")
         return List(key=key, value=value, table=table, complete=complete, entries=tuple(self._entries(listing, value)))
 
     def _entries(self, listing: str, value: Spot) -> Iterator[Entry]:
         for number, one in enumerate(value.below, 1):
             if one.kind != "table":
-                self.refuse(f"an item of `{listing}` is a group of fields", one, "write `- name: ...`")
+                self.refuse(f"an item of `{listing}` must be a mapping of fields", one, "write `- name: ...`")
             given = next((given.text for key, given in one.pairs if key.text == "name" and given.kind == "scalar"), "")
             yield Entry(given or f"{listing.removesuffix('s')} {number}", one, bool(given))
 
@@ -104,13 +106,13 @@ class Written(NamedTuple):
             self.refuse(
                 f"`{item}` is not in `{listing}`",
                 found_list.value if found_list else None,
-                f"the file names {names or 'none'}; add it, or name one",
+                f"the file lists {names or 'none'}; add the item, or specify one of these",
             )
         if len(found) > 1:
             self.refuse(
-                f"`{found[0].name}` and `{found[1].name}` in `{listing}` are the same",
+                f"`{found[0].name}` and `{found[1].name}` in `{listing}` are the same item",
                 found[1].spot,
-                f"the first is at line {self.place(found[0].spot).line}; make one item of them",
+                f"the first is at line {self.place(found[0].spot).line}; merge them",
             )
         return found[0]
 

@@ -43,7 +43,7 @@ class Change(NamedTuple):
     value: Value | _Absent | Act
 
 
-_BY_HAND = "the changes cannot be written into this file without changing something else of it"
+_BY_HAND = "the changes cannot be written to this file without altering other parts of it"
 _Wanted = dict[tuple[str, str | None], Value | _Absent]
 
 
@@ -120,11 +120,11 @@ def _refuse_unfit(changes: Sequence[Change]) -> None:
             if one.field not in LISTINGS:
                 raise unknown_word(one.field, LISTINGS, "listing")
             if not one.item or (one.value is ADDED and not one.item.isprintable()):
-                raise UsageError(f"an item of `{one.field}` has a name", None, f"name the item that is {one.value.value}")
+                raise UsageError(f"an item of `{one.field}` needs a name", None, f"specify the item to be {one.value.value}")
         else:
             _refuse_field(one, one.value, shown)
             if one.item is not None and (listing := FIELDS[one.field].listing) and _key(listing, one.item) in gone:
-                raise UsageError(f"{shown} is changed, and `{one.item}` removed", None, "keep one of the two changes")
+                raise UsageError(f"{shown} is changed, but `{one.item}` is removed", None, "keep one of the two changes")
         first = seen.setdefault(_key(one.field, one.item), one)
         if first is not one and (isinstance(one.value, Act) or not _same(first.value, one.value)):
             raise UsageError(f"{shown} is changed twice", None, "keep one of the two changes")
@@ -139,9 +139,9 @@ def _refuse_field(change: Change, value: Value | _Absent, shown: str) -> None:
             else UsageError(f"{shown} is a list, not a field", None, "say which item is added or removed")
         )
     if field.listing is not None and change.item is None:
-        raise UsageError(f"{shown} belongs to each of the {field.listing}", None, f"name one of the {field.listing}")
+        raise UsageError(f"{shown} belongs to each of the {field.listing}", None, f"specify one of the {field.listing}")
     if field.listing is None and change.item is not None:
-        raise UsageError(f"{shown} belongs to the whole deployment", None, "name no item")
+        raise UsageError(f"{shown} belongs to the whole deployment", None, "do not specify an item")
     if not writable(change.field, value):
         told = "none" if value is ABSENT else str(value)
         raise UsageError(f"{shown} cannot be `{told}` in a deployment file", None, f"it takes {', '.join(field.values) or field.kind}")
@@ -169,7 +169,7 @@ def _setting(written: Written, change: Change, value: Value | _Absent, wanted: _
     found = [said for said in fields_of(home, prefix) if said.field == change.field]
     if len(found) > 1:
         first = written.place(found[0].key).line
-        written.refuse(f"`{change.field}` is said twice", found[1].key, f"it stands first at line {first}; keep one of them")
+        written.refuse(f"`{change.field}` is set twice", found[1].key, f"it first appears at line {first}; keep one of them")
     if not found:
         return _inserting(written, home, prefix, change.field, value)
     said = found[0]
@@ -191,7 +191,7 @@ def _group_of(written: Written, said: Said, change: Change, wanted: _Wanted) -> 
             value = wanted.get(_key(field, change.item), ABSENT)
             if not writable(field, value):
                 written.refuse(
-                    f"`{said.group}` is `none` as a whole, and beside other fields `none` of `{field}` means {FIELDS[field].none_is}",
+                    f"`{said.group}` is `none` as a whole, but next to other fields, `none` for `{field}` means {FIELDS[field].none_is}",
                     said.value,
                     f"write the fields of `{said.group}` below it, or change `{field}` too",
                 )
@@ -223,7 +223,9 @@ def _adding(written: Written, listing: str, item: str) -> list[Edit]:
         return put(written, written.root, listing, {"partial": literal(True), "items": [{"name": name}]})
     for entry in found.entries:
         if item_key(listing, entry.name) == item_key(listing, item):
-            written.refuse(f"`{entry.name}` is in `{listing}` already", entry.spot, "change its fields, or add an item of another name")
+            written.refuse(
+                f"`{entry.name}` already exists in `{listing}`", entry.spot, "change its fields, or add an item with another name"
+            )
     return into_list(written, found, {"name": name})
 
 
