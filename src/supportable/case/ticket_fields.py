@@ -3,7 +3,7 @@
 In: a case. Out: names and values as each system documents them: ServiceNow's incident (`state` On Hold with a reason while another party
 works, `correlation_id` for the other vendor's number), Zammad's ticket (no state means "with another vendor", and no field is for a foreign
 number), and a request of Jira Service Management, whose states are each project's own. TSANet Connect's request is in the packet.
-Texts are cut to the length of each field; docs/letters.md has the limits and their sources.
+Texts are cut to the length of each field; docs/tickets.md has the limits and their sources.
 """
 
 from __future__ import annotations
