@@ -1,4 +1,7 @@
-"""What the parties of a case can do. A clause may name other acts, which are recorded and held against that clause alone."""
+"""The actions that the parties of a case can take.
+
+A clause may name other actions. These can be recorded too, and are checked against that clause only.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +16,14 @@ REPRODUCE = "reproduce-without-component"
 WORK_TOGETHER = "work-with-vendor"
 REPRODUCTION_REQUESTS = ("request-reproduction", "require-reproduction")
 ONGOING = (HELP, "assist-customer-with-vendor")
-"""Acts that doing them once does not finish."""
+"""Actions that are not finished by doing them once."""
 
 
 class Act(NamedTuple):
-    """Something a party does: in words, who does it, whether it lays a burden on the customer, and which act it refuses to do.
+    """An action: its description, the parties that can take it, and whether it burdens the customer.
 
-    A burden needs a clause that allows it, or one of the stronger acts that it is `within`; anybody may do more than a policy asks.
-    `instead` are the acts that a policy may offer in its place.
+    An action that burdens the customer needs a clause that allows it, or that allows one of the stronger actions in `within`. `denies` is
+    the action that this one refuses, and `instead` lists the alternatives that a policy may offer.
     """
 
     words: str
@@ -82,11 +85,11 @@ ACTS: dict[str, Act] = {
 _OF_THE_CLUSTER_SERVICE = (
     "suggest-removal", "request-removal", "require-removal-for-help", "remove-cluster-service", CLUSTER_SERVICE.referral,
 )  # fmt: skip
-"""In a duty that names no kind of component, these acts are about the cluster service."""
+"""Actions that refer to the cluster service when their duty names no kind of component."""
 
 
 def act_words(act: str, component: Component = CLUSTER_SERVICE) -> str:
-    """Return an act as an infinitive.
+    """Describe an action as an infinitive phrase.
 
     >>> act_words("request-removal"), act_words("license-each-node")
     ('request removal of the cluster service', 'license each node')
@@ -98,12 +101,12 @@ def act_words(act: str, component: Component = CLUSTER_SERVICE) -> str:
 
 
 def refers_to_vendor(act: str) -> bool:
-    """Whether an act sends the customer to another vendor, of a component or of anything else."""
+    """Whether an action refers the customer to another vendor."""
     return act.startswith("refer-to-") and act.endswith("-vendor")
 
 
 def act_for(act: str, component: Component) -> str:
-    """Return the name that an act on any component has for this one.
+    """Resolve a generic action name to the name used for this component.
 
     >>> act_for("refer-to-vendor", CLUSTER_SERVICE), act_for("remove-component", CLUSTER_SERVICE)
     ('refer-to-cluster-vendor', 'remove-cluster-service')
@@ -114,13 +117,13 @@ def act_for(act: str, component: Component) -> str:
 
 
 def is_for(act: str, component: Component) -> bool:
-    """Whether an act can be about a component: a referral names the kind of its maker."""
+    """Whether an action can apply to a component. Referrals and removals are specific to its kind."""
     if act in _REFERRALS:
         return act == component.referral
     return act == act_for("remove-component", component) or act not in ("remove-cluster-service", "remove-component")
 
 
 def duty_for(clause: Clause, component: Component) -> Clause | None:
-    """Return a duty as it reads in a case about a component, `None` where it is about another kind."""
+    """Adapt a duty to a component, or return `None` if it concerns another kind of component."""
     kinds = clause.components or (CLUSTER_SERVICE.kinds if clause.act in _OF_THE_CLUSTER_SERVICE else component.kinds)
     return None if set(kinds).isdisjoint(component.kinds) else clause._replace(act=act_for(clause.act, component))

@@ -1,4 +1,4 @@
-"""Whom and what a command means: parties that it calls by name, and the component that it is about."""
+"""Resolves the party names in a command, and the component that the command refers to."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from supportable.policy.clauses import PARTIES
 
 
 def addressed(case: CaseFile, command: Command) -> CaseFile:
-    """Return the case for the component that a command is about: the present one, unless its act or its vendor is another's."""
+    """Return the view of the case for the command's component: the current one, unless the action or vendor implies another."""
 
     def fits(owed: Owed) -> bool:
         if isinstance(command, Reply):
@@ -29,7 +29,7 @@ def addressed(case: CaseFile, command: Command) -> CaseFile:
 
 
 def party_called(case: CaseFile, text: str, component: Component | None = None) -> str:
-    """Return the party that somebody means: the provider and the maker of a component may be called by their names."""
+    """Resolve a typed party. The provider and a component's vendor can be given by name."""
     component, name = component or case.component, "-".join(text.lower().split())
     if name in (case.opening["issuer"], "-".join(issuer_name(case.opening["issuer"]).lower().split())):
         return PROVIDER
@@ -39,6 +39,6 @@ def party_called(case: CaseFile, text: str, component: Component | None = None) 
 
 
 def by_parties(case: CaseFile, command: Command) -> Command:
-    """Return a command with parties in place of the names that it calls them by."""
+    """Replace the vendor names in a command with party ids."""
     named = {key: party_called(case, getattr(command, key)) for key in ("party", "by") if key in command._fields}
     return command._replace(**named)  # type: ignore[arg-type]

@@ -1,6 +1,7 @@
-"""The answers that a case keeps, as plain values: that of its own vendor, which decides the duties, and in it that of `check`.
+"""The answers stored in a case, as JSON values.
 
-`check` asks every vendor that is involved, so its answer (`overall`) can be worse. Reports begin with it.
+The answer of the case's own vendor determines the duties. It contains the answer of `check` as `overall`, which covers every vendor
+involved and can therefore be worse. Reports start with the overall answer.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ from supportable.verdict.judge import Judgement, Verdict, judge
 from supportable.verdict.waivers import status_of
 
 _KEPT_OF_A_WAIVER = ("clause", "issuer", "reference", "granted", "until", "clause_digest", "leaves")
-"""Enough to apply it again; who approved it, and why, is personal."""
+"""The waiver fields needed to apply it again. The approver and the reason are personal data and are not stored."""
 
 
 class Overall(NamedTuple):
@@ -52,10 +53,10 @@ def answer_by(
     every: Sequence[Compiled] = (),
     waivers: Sequence[Waiver] = (),
 ) -> dict[str, Any] | None:
-    """Return the answer of one issuer; `None` where only some documents were asked, which answer for themselves.
+    """Return one vendor's answer, or `None` if the question is limited to certain documents.
 
-    Red Hat says nothing of the life cycle of SQL Server: the packs of `others` fill such gaps, but a fault that they find is not this
-    issuer's reason to refuse help. With the packs of `every` issuer, the answer has the overall one in it.
+    The packs in `others` fill gaps (Red Hat says nothing about the life cycle of SQL Server), but a problem that they find does not entitle
+    this vendor to refuse help. If `every` has the packs of all vendors, the result includes the overall answer.
     """
     if question.documents or not verdict.applies:
         return None
@@ -79,7 +80,7 @@ def answer_by(
 
 
 def _duties_by_assumptions(deployment: Deployment, packs: Sequence[Compiled], question: Question) -> dict[str, bool]:
-    """Return whether each duty applies that the known facts leave open and the answer's assumptions decide."""
+    """For duties that the known facts leave undecided, return whether they apply under the answer's assumptions."""
     verdicts = judge(deployment, packs)
     unknown = {one.clause.id for verdict in verdicts for one in verdict.findings if one.clause.kind == "duty" and one.outcome == "unknown"}
     if not unknown:
@@ -108,7 +109,7 @@ def _answer(deployment: Deployment, packs: Sequence[Compiled], question: Questio
 
 
 def _plain(answer: Answer) -> dict[str, Any]:
-    """Return an answer without the places where facts were read."""
+    """Convert an answer to JSON values, without the source locations of facts."""
     return {
         "status": answer.status,
         "headline": answer.headline,
@@ -124,7 +125,7 @@ def _plain(answer: Answer) -> dict[str, Any]:
 
 
 def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> tuple[Waiver, ...]:
-    """Return the waivers that a kept answer was given with, and new ones; a new one replaces that of the same clause and reference."""
+    """Merge the waivers of a stored answer with new ones. A new waiver replaces one with the same clause and reference."""
     kept = [
         Waiver(
             **{name: plain[name] for name in _KEPT_OF_A_WAIVER},
@@ -140,13 +141,13 @@ def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> 
 
 
 def overall_of(answer: Mapping[str, Any]) -> Overall:
-    """Return the answer that reports begin with; a case of an earlier version has only its vendor's."""
+    """Return the overall answer. Cases from earlier versions have only their own vendor's."""
     kept = answer.get("overall", answer)
     return Overall(kept["status"], kept["headline"], tuple(kept.get("conditions", ())))
 
 
 def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:
-    """Return the answer of the case's own vendor where it says something else than the overall one."""
+    """Describe the answer of the case's own vendor if it differs from the overall answer."""
     overall = overall_of(answer)
     if answer["headline"] == overall.headline or answer["status"] == overall.status == SUPPORTED:
         return ""
@@ -154,7 +155,7 @@ def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:
 
 
 def for_another_party(answer: Mapping[str, Any]) -> dict[str, Any]:
-    """Return an answer for a packet. What another vendor finds rests on facts that are left out, so only its status is sent."""
+    """Prepare an answer for a packet. Another vendor's findings depend on omitted facts, so only its status is included."""
     overall = overall_of(answer)
     headline = answer["headline"] if overall.status == answer["status"] else f"{LABELS[overall.shown]}, considering all vendors involved"
     return {**answer, "overall": overall._replace(headline=headline)._asdict()}

@@ -1,7 +1,4 @@
-"""A case in a few lines: its answer, what is known, what may be done now, and the one thing that is next. `text` has the whole.
-
-In: what `casework` hands over. Out: lines of text for a terminal of a width.
-"""
+"""The short text report of a case: answer, findings, current duties and next step. `text` has the full report."""
 
 from __future__ import annotations
 
@@ -27,7 +24,7 @@ _URGENCY = ("urgent", "high", "normal", "low")
 
 
 def heading(case: CaseFile, width: int) -> Iterator[str]:
-    """Yield what a case is about, how its deployment stands, what is left where nobody supports it, and what is known."""
+    """Yield the title, the support status, the fixes for an unsupported deployment, and the findings so far."""
     yield from filled(f"{case.id}: {printable(case.opening['title'])}", width, 0, 2)
     if not case.ledger.state.is_open:
         yield from filled(f"closed as {case.ledger.state.end}", width, 0, 2)
@@ -43,7 +40,7 @@ def heading(case: CaseFile, width: int) -> Iterator[str]:
 
 
 def component_lines(case: CaseFile, width: int) -> Iterator[str]:
-    """Yield the third-party component that a report is about, and the others with the way to them."""
+    """Yield the current third-party component, and the others with the option that selects them."""
     if case.component != CLUSTER_SERVICE:
         yield from filled(printable(f"third party: {described(case.component)}"), width, 0, 2)
     for other in case.components:
@@ -58,20 +55,20 @@ _CAUSES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", b
 
 
 def answer_lines(kept: Mapping[str, Any], issuer: str, width: int) -> Iterator[str]:
-    """Yield the answer of `check`, and that of the case's vendor where it is another."""
+    """Yield the answer of `check`, and that of the case's vendor if it differs."""
     for text in (overall_of(kept).headline, vendor_line(kept, issuer)):
         yield from filled(printable(text), width, 0, 2)
 
 
 def status_in_words(summary: Mapping[str, Any]) -> str:
-    """Return how a list shows the status of a case's deployment: the overall one first, where its vendor's is another."""
+    """Describe the support status for a case list, starting with the overall status if the vendor's differs."""
     own, overall = summary.get("answer") or summary.get("level") or OPEN, summary.get("overall")
     said = f"{issuer_name(str(summary.get('issuer', '')))}: {own.replace('-', ' ').replace(OPEN, 'undecided')}"
     return f"{LABELS[overall].lower()}; {said}" if overall and overall != own else said
 
 
 def _left(found: Mapping[str, Any], width: int) -> Iterator[str]:
-    """Yield what would change an answer that nobody has to help with."""
+    """Yield the fixes and purchases that would make the deployment supported."""
     if found["status"] not in (NOT_SUPPORTED, OPEN):
         return
     decisive = [one for one in found["findings"] if one["status"] == NOT_SUPPORTED or (one["unless"] and found["status"] == OPEN)]
@@ -82,7 +79,7 @@ def _left(found: Mapping[str, Any], width: int) -> Iterator[str]:
 
 
 def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
-    """Yield what is next, and what to type then."""
+    """Yield the next step and the command that records it."""
     step = case.next_step()
     if step is not None:
         yield from filled(f"next: {_whose(step, case)}", width, indent, indent + 2)
@@ -95,7 +92,7 @@ def _whose(step: Step, case: CaseFile) -> str:
 
 
 def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> Iterator[str]:
-    """Yield what each party must, may and must not do now, and how many things may not be done yet."""
+    """Yield each party's current duties, and the number of actions that are not yet required or allowed."""
     packs, issuer = case.sources, case.opening["issuer"]
     later, quoted = 0, {""}
     for one in nexts:
@@ -121,7 +118,7 @@ def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> 
 
 
 def changed(found: Compared, issuer: str, width: int) -> Iterator[str]:
-    """Yield both answers of new evidence, and what changes for each side."""
+    """Yield the answers before and after new evidence, and the changes to each party's duties."""
     yield from filled(printable(f"before: {found.before}"), width, 2, 4)
     yield from filled(printable(f"now: {found.after}"), width, 2, 4)
     for remark in found.remarks:
@@ -140,13 +137,13 @@ def _change(one: Change, issuer: str) -> str:
 
 
 def is_late(summary: Mapping[str, Any], today: str) -> bool:
-    """Whether the day by which a case waits for something is over."""
+    """Whether the next step of a case is overdue."""
     until = (summary.get("next") or {}).get("until", "")
     return bool(until) and until < today
 
 
 def is_wanted(summary: Mapping[str, Any], today: str, *, owner: str | None, is_open: bool, late: bool) -> bool:
-    """Whether a case belongs in a list that is narrowed to an owner, to open cases, or to late ones."""
+    """Whether a case matches the filters of a list."""
     return (
         (not owner or str(summary.get("owner", "")).casefold() == owner.casefold())
         and (not is_open or summary.get("status") == "open")
@@ -155,7 +152,7 @@ def is_wanted(summary: Mapping[str, Any], today: str, *, owner: str | None, is_o
 
 
 def by_urgency(rows: Iterable[Any], today: str) -> list[Any]:
-    """Return rows of cases, the most urgent first: open, late, by priority, by the day that is due."""
+    """Sort cases by urgency: open first, then overdue, then by priority and due date."""
 
     def urgency(row: Any) -> tuple[Any, ...]:
         found, step = row.summary, row.summary.get("next") or {}
@@ -167,7 +164,7 @@ def by_urgency(rows: Iterable[Any], today: str) -> list[Any]:
 
 
 def row_lines(case: str, summary: Mapping[str, Any], today: str, local: Local, width: int) -> Iterator[str]:
-    """Yield a case as a list shows it: whose it is, who waits for whom since when, and what is next."""
+    """Yield the list entry of a case: title, next step, status and owner."""
     yield from filled(f"{case}  {printable(str(summary.get('title', '')))}", width, 0, 2)
     step = summary.get("next")
     if step:

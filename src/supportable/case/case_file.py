@@ -1,4 +1,4 @@
-"""A case as reports show it: log, verdict, answer and duties, seen for one third-party component at a time."""
+"""A loaded case: log, verdict, answer and duties, viewed for one third-party component at a time."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from supportable.verdict.judge import Verdict
 
 
 class Owed(NamedTuple):
-    """The duties about one component; `earlier` are those by evidence of before, each until the time at which newer evidence came."""
+    """The duties for one component. `earlier` has the duties under previous evidence, each with the time at which it was superseded."""
 
     component: Component
     duties: tuple[Duty, ...]
@@ -29,9 +29,9 @@ class Owed(NamedTuple):
 
 
 class CaseFile(NamedTuple):
-    """A case with everything that reports show: its log, its last verdict (given anew) and answer, its duties, what it has come to.
+    """Everything that reports need about a case. The verdict is recomputed from the latest evidence.
 
-    Duties and ledger are those of one third-party component; `about` gives the same case for another.
+    The duties and the ledger are those of one third-party component; `about` returns the view for another.
     """
 
     id: str
@@ -42,12 +42,12 @@ class CaseFile(NamedTuple):
     ledger: Ledger
     answer: Mapping[str, Any] | None = None
     earlier: tuple[tuple[str, tuple[Duty, ...]], ...] = ()
-    """The duties by evidence of before, each until the time at which newer evidence came."""
+    """The duties under previous evidence, each with the time at which it was superseded."""
     policy: Policy | None = None
     causes: tuple[str, ...] = ()
-    """The parts of the deployment that its trials have shown the issue to need."""
+    """The parts of the deployment that trials have shown to cause the issue."""
     owed: tuple[Owed, ...] = ()
-    """The duties about each of its components."""
+    """The duties for each component."""
 
     @property
     def opening(self) -> Mapping[str, Any]:
@@ -69,7 +69,7 @@ class CaseFile(NamedTuple):
         return makers | {finding.clause.id: finding.pack for finding in self.verdict.findings}
 
     def about(self, component: Component | str) -> CaseFile:
-        """Return the case for one of its components, which may be named by id, product, maker or kind; "" leaves it as it is."""
+        """Return the view for a component given by id, product, vendor or kind. An empty string selects the current one."""
         if isinstance(component, str):
             found = called(self.components, component) if component else self.component
             if found is None:
@@ -83,7 +83,7 @@ class CaseFile(NamedTuple):
         return self._replace(duties=own.duties, earlier=own.earlier, ledger=ledger_of(self.log, own.component))
 
     def pursued(self) -> tuple[CaseFile, ...]:
-        """Return the case for each component that is a suspect or that an entry is about; for the one in focus where there is none."""
+        """Return a view for each component that is suspected or has entries, or just this view if there are none."""
         entries = entries_of(self.log)
         named = {*suspects_in(entries), *(own.id for kind, body in entries if (own := component_of(kind, body)) is not None)}
         return tuple(self.about(component) for component in self.components if any(map(component.has_id, named))) or (self,)
@@ -96,7 +96,7 @@ class CaseFile(NamedTuple):
         return next_step(self.id, self.ledger, self.duties, self.answer, self.causes, others=others)
 
     def conduct(self, today: str) -> tuple[Objected, ...]:
-        """Return the objections about all components. How the case was closed counts for those that were referred, if any was."""
+        """Return the compliance problems for all components. If any was referred, closing is checked only for those that were."""
         views = self.pursued()
         referred = [view for view in views if any(refers_to_vendor(act) for _, act in view.ledger.state.done)] or views
         ends = {event.number for event in self.log if event.kind == "closed"}

@@ -1,7 +1,4 @@
-"""The use cases of a case: what `supportable case` does. Joins the case of the core with the stores.
-
-In: where cases are kept, a case or evidence, and what somebody did. Out: a `CaseFile`, which reports show.
-"""
+"""The operations behind `supportable case`: open, load, extend, verify, export and import cases in a store."""
 
 from __future__ import annotations
 
@@ -48,9 +45,9 @@ __all__ = ["CaseFile", "CaseRow", "CaseStore", "default_store"]
 
 
 class Opening(NamedTuple):
-    """What a case is opened with; `issuer` is empty when only one speaks, `name` when the case may be named for its deployment.
+    """The input for a new case. `issuer` may be empty if only one vendor applies, and `name` to have one generated.
 
-    `suspects` are third-party components, by a name or whole; one that the evidence does not show is added to it.
+    `suspects` are third-party components or their names. Any that the evidence does not show are added to it.
     """
 
     paths: tuple[str, ...] | Reading
@@ -72,7 +69,7 @@ NOTHING_BESIDE = Beside()
 def open_case(
     store: CaseStore, opening: Opening, at: str, beside: Beside = NOTHING_BESIDE, contents: Mapping[str, bytes] | None = None
 ) -> CaseFile:
-    """Read evidence, judge it, and begin a case that keeps the deployment and the policy with the verdict."""
+    """Check the evidence and open a case that stores the deployment, the policy and the verdict."""
     reading = with_components(read_for_case(opening.paths), opening.suspects)
     deployment = reading.deployment
     every = compiled_packs(opening.question)
@@ -108,7 +105,7 @@ def _packs_kept(packs: Iterable[Compiled], copies: Mapping[str, bytes]) -> list[
 
 
 def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
-    """Read evidence, unless it is read already; raise `CaseError` where no file of it was read."""
+    """Read evidence if necessary. Raise `CaseError` if none of its files could be read."""
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     is_from_words = bool(reading.deployment.words) and not reading.unread
     if not reading.read and not is_from_words:
@@ -119,7 +116,7 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
 
 
 def found_in(reading: Reading, verdict: Verdict, answer: Mapping[str, Any] | None) -> dict[str, Any]:
-    """Return what a case keeps of evidence that was judged."""
+    """Return the event fields that record evidence and its result."""
     digest = sha256(canonical(plain_of(reading.deployment))).hexdigest()
     return {
         "deployment": {"name": reading.deployment.name, "digest": digest},
@@ -144,18 +141,18 @@ def _next_name(store: CaseStore, deployment: str) -> str:
 
 
 def summary(case: CaseFile) -> dict[str, Any]:
-    """Return what lists show of a case without reading its log."""
+    """Return the summary that lets case lists avoid reading the log."""
     return _summary(case.log, case.ledger, case.next_step(), case.answer)
 
 
 def listed(store: CaseStore) -> tuple[CaseRow, ...]:
-    """Return all cases as lists show them; those that nobody wrote to since an earlier version are read for it."""
+    """Return all cases for a list. Summaries written by an earlier version are rebuilt from the log."""
     rows = store.cases()
     return tuple(row if "next" in row.summary else row._replace(summary=_summary_of_log(store.events(row.case))) for row in rows)
 
 
 def _summary_of_log(log: Sequence[Event]) -> dict[str, Any]:
-    """Return what lists show of a case whose policy is not at hand: nothing that only the policy allows is named as next."""
+    """Summarise a case without loading its policy. The next step is therefore never one that needs the policy's permission."""
     log = restored(log)
     ledger, answer = ledger_of(log), last_judged(log).get("answer")
     return _summary(log, ledger, next_step(log[0].case, ledger, (), answer), answer)
@@ -178,30 +175,30 @@ def _summary(log: Sequence[Event], ledger: Ledger, step: Step | None, answer: Ma
 
 
 def last_judged(log: Sequence[Event]) -> Mapping[str, Any]:
-    """Return the body of the event with the last evidence that counts."""
+    """Return the body of the latest evidence event that has not been retracted."""
     return _evidence_of(log)[-1]
 
 
 def _evidence_of(log: Sequence[Event]) -> list[Mapping[str, Any]]:
-    """Return what was judged, the opening first, then as it was added: each holds the facts of those before."""
+    """Return the bodies of the opening and of later evidence events. Each includes the facts of those before it."""
     gone = struck(log)
     later = [event for event in log[1:] if event.kind == "judged" and event.number not in gone]
     return [log[0].body, *(event.body for event in later)]
 
 
 def load_case(store: CaseStore, name: str, cache: Path | None) -> CaseFile:
-    """Return a case, run by the policy it was opened under."""
+    """Load a case with the policy that it was opened under."""
     log = restored(store.events(name))
     return _case_of(store, log, kept_policy(store, log[0].body, cache))
 
 
 def policy_of(store: Contents, case: CaseFile, cache: Path | None) -> Policy:
-    """Return the policy that a case is run by, without opening its packs again."""
+    """Return the policy of a case, without loading its packs a second time."""
     return case.policy or kept_policy(store, case.opening, cache)
 
 
 class _WithNew(NamedTuple):
-    """The contents of a store with those that are about to be written."""
+    """The contents of a store, plus those about to be written."""
 
     store: Contents
     new: Mapping[str, bytes]
@@ -211,7 +208,7 @@ class _WithNew(NamedTuple):
 
 
 def _grown(store: Contents, case: CaseFile, log: tuple[Event, ...]) -> CaseFile:
-    """Return a case with a longer log, for the same component; where it has had new evidence, that decides anew what is owed."""
+    """Update a case for a longer log. The duties are recomputed if the log has new evidence."""
     if any(event.kind == "judged" for event in log):
         return _case_of(store, log, policy_of(store, case, None)).about(case.component)
     ledger = ledger_of(log, case.component)
@@ -224,8 +221,8 @@ def _case_of(store: Contents, log: tuple[Event, ...], policy: Policy) -> CaseFil
 
 
 def _case_by(log: tuple[Event, ...], judgements: Sequence[_Judged], policy: Policy) -> CaseFile:
-    """Return a case for the component in focus, from what each of its pieces of evidence was judged as."""
-    # An entry can always be about the cluster service, whoever makes it.
+    """Build the view for the default component from the results of each piece of evidence."""
+    # Entries about the cluster service are always possible, even if it is not third-party.
     components = {CLUSTER_SERVICE.id: CLUSTER_SERVICE} | {component.id: component for component in components_in(entries_of(log))}
     owed = []
     for component in components.values():
@@ -240,7 +237,7 @@ def _case_by(log: tuple[Event, ...], judgements: Sequence[_Judged], policy: Poli
 
 
 def owed_after_removal(duties: Sequence[Duty], first: Sequence[Duty]) -> tuple[Duty, ...]:
-    """Return duties with what a removal was asked for as it was before the removal: it holds for what is there after it."""
+    """Take the duties that follow a removal from the original evidence, because new evidence no longer shows the component."""
     return (*(one for one in duties if "removal-done" not in one.clause.when), *(one for one in first if "removal-done" in one.clause.when))
 
 
@@ -255,13 +252,13 @@ def _by_evidence(store: Contents, opening: Mapping[str, Any], found: Mapping[str
     verdict = by_policy(deployment, policy)
     answer = found.get("answer")
     if "answer" not in found and (answer := answer_by(verdict, question_of(opening))) is not None:
-        # Cases of before have no answer with them; their duties stay as the known facts alone decide them.
+        # Cases from earlier versions have no stored answer. Their duties still depend on the known facts alone.
         answer.pop("duties_assumed", None)
     return _Judged(deployment, verdict, answer)
 
 
 _TRIES = 20
-"""How often a plain record is tried again where another writer is first."""
+"""The number of attempts to write a `Record` when other writers conflict with it."""
 
 
 def add(
@@ -272,9 +269,9 @@ def add(
     contents: Mapping[str, bytes] | None = None,
     beside: Beside = NOTHING_BESIDE,
 ) -> CaseFile:
-    """Record what a command adds to a case, and return the case with it.
+    """Record a command and return the updated case.
 
-    Where another writer was first, a record is tried again; an act is not, because it may no longer be right.
+    After a write conflict a `Record` is retried. Other commands are not, because they may no longer be appropriate.
     """
     for tried in range(_TRIES):
         try:
@@ -294,7 +291,7 @@ def add_all(
     contents: Mapping[str, bytes] | None = None,
     beside: Beside = NOTHING_BESIDE,
 ) -> CaseFile:
-    """Record what several commands add to a case, all or none, and return the case with them; files belong to the last."""
+    """Record several commands atomically and return the updated case. Attachments belong to the last command."""
     log, every = case.log, list(commands)
     for number, command in enumerate(every, 1):
         case = addressed(case, command)
@@ -306,7 +303,7 @@ def add_all(
 
 
 def forget(store: CaseStore, case: CaseFile, command: Forget, at: str, removal: Removal, beside: Beside = NOTHING_BESIDE) -> CaseFile:
-    """Remove texts from a case, and record that in the same moment."""
+    """Erase text from a case and record the erasure in the same transaction."""
     log = (*without_texts(case.log, removal), handle(case.log, case.duties, command, at, token_hex(16), beside))
     after = case._replace(log=log, ledger=ledger_of(log, case.component))
     store.append(log[-1:], summary(after), None, removal)
@@ -314,12 +311,12 @@ def forget(store: CaseStore, case: CaseFile, command: Forget, at: str, removal: 
 
 
 def decisions(case: CaseFile) -> tuple[tuple[Environment, Decision], ...]:
-    """Return for each environment of a case what its trials decide."""
+    """Return the trial result for each environment of a case."""
     return reproduction_of(case.ledger)
 
 
 class Verified(NamedTuple):
-    """Whether a case is whole: its last event, every problem of its log, its contents and its verdict, and what was removed of it."""
+    """The result of verifying a case: its last event, the problems found, and its erasure events."""
 
     case: str
     number: int
@@ -329,7 +326,7 @@ class Verified(NamedTuple):
 
 
 def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -> Verified:
-    """Check a case as it is kept, against a receipt (`NUMBER:DIGEST`) if one is given, and give its verdict anew."""
+    """Verify a stored case, optionally against a receipt (`NUMBER:DIGEST`), and recompute its verdict."""
     count, digest = _receipt(receipt)
     problems = verify_kept(store, name, digest, count)
     number, head = store.head(name)
@@ -356,12 +353,12 @@ def _receipt(text: str) -> tuple[int | None, str | None]:
 
 
 def export_case(store: CaseStore, name: str) -> str:
-    """Return a whole case as lines of JSON: what it is, its contents, its events."""
+    """Return a complete case as JSON Lines: a header, its contents and its events."""
     return "".join(f"{line}\n" for line in files.export_case(store, name))
 
 
 def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> files.Imported:
-    """Keep an exported case, after everything in it was checked: all of it or nothing."""
+    """Verify an exported case and store it atomically."""
 
     def summarise(events: Sequence[Event], contents: Mapping[str, bytes]) -> dict[str, Any]:
         log, kept = restored(events), _WithNew(store, contents)
@@ -380,5 +377,5 @@ _EXPORT_HINT = "specify a file written by `supportable case export`"
 
 
 def store_at(where: str) -> CaseStore:
-    """Open the place where cases are kept."""
+    """Open a case store."""
     return open_store(where)

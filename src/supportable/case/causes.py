@@ -1,7 +1,6 @@
-"""What the trials of a case put the issue down to.
+"""Identifies the cause of an issue from the trials of a case.
 
-In: the trials of a case, and the deployments they were made in. Out: the components that the issue needs, or what to try next. That is a
-finding, not yet the belief that ends a provider's help: a person records that.
+The result is a finding only. The provider's duty to help ends when a person records the belief that the component is the cause.
 """
 
 from __future__ import annotations
@@ -21,14 +20,14 @@ CLUSTER_FIELD = "cluster.service"
 
 
 class Attribution(NamedTuple):
-    """In what the subject and the reference differ, and what the trials of all environments say of it."""
+    """The differences between the subject and the reference, and the state of the search among them."""
 
     differences: tuple[Difference, ...]
     step: Attributed
 
 
 def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution:
-    """Return which components the trials of a case put the issue down to, or which to try next."""
+    """Return the components that cause the issue, or the configuration to try next."""
     parts = {name: _components(store, ledger, environment) for name, environment in ledger.environments.items()}
     subject, reference = (_only(ledger, role, case) for role in ("subject", "reference"))
     shared = parts[subject].keys() & parts[reference].keys()
@@ -46,7 +45,7 @@ def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution
 
 
 def causes_of(store: Contents, ledger: Ledger) -> tuple[str, ...]:
-    """Return the components that the trials have shown the issue to need, none while they have not."""
+    """Return the components that the trials have shown to cause the issue, if any."""
     roles = [one.role for one in ledger.environments.values()]
     if (roles.count("subject"), roles.count("reference")) != (1, 1):
         return ()
@@ -54,7 +53,7 @@ def causes_of(store: Contents, ledger: Ledger) -> tuple[str, ...]:
 
 
 def causes_words(causes: Sequence[str]) -> str:
-    """Return components as a sentence names them.
+    """Join component names for use in a sentence.
 
     >>> causes_words(["cluster.service", "driver"])
     'the cluster service together with driver'
@@ -75,7 +74,7 @@ def _only(ledger: Ledger, role: str, case: str) -> str:
 
 
 def _components(store: Contents, ledger: Ledger, environment: Environment) -> Mapping[str, str]:
-    """Return what an environment is made of: as its trials name it, else by the facts of its deployment."""
+    """Return the components of an environment: those named by its trials, or else the facts of its deployment."""
     named = next((dict(one.components) for one in ledger.attempts if one.environment == environment.name and one.components), None)
     if named is not None:
         return named
@@ -83,7 +82,7 @@ def _components(store: Contents, ledger: Ledger, environment: Environment) -> Ma
 
 
 def components_of(deployment: Deployment) -> dict[str, str]:
-    """Return the known values of a deployment by field, as texts; a field of nodes only where all nodes have one value. No free texts."""
+    """Return the known values by field, as strings. Free text is omitted, as are node fields that differ between nodes."""
     found = {name: str(fact.value) for name, fact in deployment.facts.items() if isinstance(fact, Known) and FIELDS[name].kind != "text"}
     items = deployment.listing("nodes").items
     for name in dict.fromkeys(name for item in items for name in item.facts if FIELDS[name].kind != "text"):
@@ -94,7 +93,7 @@ def components_of(deployment: Deployment) -> dict[str, str]:
 
 
 def _configuration(found: Sequence[Difference], parts: Mapping[str, str]) -> Configuration | None:
-    """Return which components are as in the subject; `None` for an environment that is neither in one of them."""
+    """Return the components that are as in the subject, or `None` if any matches neither the subject nor the reference."""
     if any(parts.get(one.component) not in (one.subject, one.reference) for one in found):
         return None
     return frozenset(one.component for one in found if parts[one.component] == one.subject)

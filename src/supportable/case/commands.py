@@ -1,7 +1,6 @@
-"""A case takes commands: `(case, command) -> event`.
+"""Validates a command against the log of a case and turns it into an event.
 
-In: the log of a case, the duties the policy has for its deployment, and what somebody wants to record. Out: the event that it adds. An
-act that the policy does not allow is recorded like any other, because it happened; only what is no sense at all is refused.
+An action that the policy does not allow is recorded like any other, because it happened. Only invalid input is rejected.
 """
 
 from __future__ import annotations
@@ -25,14 +24,14 @@ ROLES = ("subject", "reference", "other")
 PRIORITIES = ("urgent", "high", "normal", "low")
 REPRODUCTIONS = ("appeared", "not-appeared")
 REPLIES = ("accepted", "information", "rejected")
-"""What another vendor answers, in the words of TSANet Connect."""
+"""The replies of another vendor, in the terms of TSANet Connect."""
 TRIALS_MAX = 10_000
 EVERY_TIME = {"rate": 0.9}
-"""An issue that appears every time: two trials without it decide, and nobody has to believe in a rate of exactly one."""
+"""The goal for an issue that appears every time. Two trials without it are conclusive, without assuming a rate of exactly 1."""
 
 
 class Record(NamedTuple):
-    """Something to write down that is not an act: `what` is effort, attribution, related, vendor, change, deadline, goal, note, ..."""
+    """An entry that is not an action. `what` is a key of `_DETAILS`, such as effort, attribution or note."""
 
     what: str
     by: str
@@ -41,7 +40,7 @@ class Record(NamedTuple):
 
 
 class Perform(NamedTuple):
-    """A party does an act."""
+    """An action by a party."""
 
     party: str
     act: str
@@ -50,7 +49,7 @@ class Perform(NamedTuple):
 
 
 class Try(NamedTuple):
-    """One attempt, or `trials` attempts of one outcome, to make the issue appear in an environment."""
+    """One or more attempts, all with the same outcome, to reproduce the issue in an environment."""
 
     environment: Environment
     outcome: str
@@ -64,7 +63,7 @@ class Try(NamedTuple):
 
 
 class Close(NamedTuple):
-    """The end: resolved, referred, withdrawn by the customer, or unresolved."""
+    """Closes the case as resolved, referred, withdrawn or unresolved."""
 
     end: str
     by: str
@@ -73,7 +72,7 @@ class Close(NamedTuple):
 
 
 class Ask(NamedTuple):
-    """A party asks another for something, by a day (ISO date) or without one."""
+    """A request from one party to another, with an optional ISO due date."""
 
     party: str
     text: str
@@ -83,7 +82,7 @@ class Ask(NamedTuple):
 
 
 class Arrive(NamedTuple):
-    """What was asked for has come; `event` is the number of the request, 0 for the only one that is open."""
+    """The fulfilment of a request. `event` is its number, or 0 for the only open request."""
 
     by: str
     when: str
@@ -92,7 +91,7 @@ class Arrive(NamedTuple):
 
 
 class Reply(NamedTuple):
-    """What another vendor answers to a hand-over: its number for the case, its engineer, and the day on which it goes on."""
+    """Another vendor's reply to a hand-over, with its ticket number, its engineer and the date of the next update."""
 
     party: str
     answer: str
@@ -104,7 +103,7 @@ class Reply(NamedTuple):
 
 
 class Correct(NamedTuple):
-    """An entry was a mistake: it counts no longer, and stays in the log."""
+    """Retracts an entry. It stays in the log but has no effect."""
 
     event: int
     why: str
@@ -113,7 +112,7 @@ class Correct(NamedTuple):
 
 
 class Reopen(NamedTuple):
-    """A closed case goes on."""
+    """Reopens a closed case."""
 
     why: str
     by: str
@@ -121,7 +120,7 @@ class Reopen(NamedTuple):
 
 
 class Judge(NamedTuple):
-    """New evidence was judged; `found` is what an opening holds of it."""
+    """New evidence. `found` has the same evidence fields as an opening event."""
 
     found: Mapping[str, Any]
     by: str
@@ -129,7 +128,7 @@ class Judge(NamedTuple):
 
 
 class Forget(NamedTuple):
-    """Texts are removed; `found` names the events, and says of those without texts apart what else they hold."""
+    """An erasure. `found` lists the events, and repeats the non-personal fields of those that lose their whole body."""
 
     found: Mapping[str, Any]
     why: str
@@ -141,18 +140,18 @@ Command = Record | Perform | Try | Close | Ask | Arrive | Reply | Correct | Reop
 
 
 class Beside(NamedTuple):
-    """What any entry may have: who made it, and files that belong to it, each with its name and digest."""
+    """The author of an entry, and its attachments as names and digests."""
 
     person: str = ""
     files: tuple[tuple[str, str], ...] = ()
 
 
 APART = ("title", "text", "basis", "reason", "effort", "person", "owner", "engineer", "evidence", "files", "read", "unread", "vouched_by")
-"""Names and free texts of a body: they are sealed apart, so that they can be removed."""
+"""The body fields with names or free text. They are hashed separately so that they can be erased."""
 
 
 def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", beside: Beside = Beside()) -> Event:  # noqa: B008 - a value
-    """Return the first event of a case; raise `UsageError` for an issue that says nothing."""
+    """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", None, 'describe it in one sentence: `--issue "..."`')
     _one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the application")
@@ -163,7 +162,7 @@ _TYPED = ("title", "text", "basis", "reason", "effort")
 
 
 def _without_secrets(body: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a body with secrets blacked out in what people typed; addresses stay, for somebody is to be written back."""
+    """Redact passwords in typed text. Email addresses are retained, because they are needed for replies."""
     return {name: without_passwords(value) if name in _TYPED and isinstance(value, str) else value for name, value in body.items()}
 
 
@@ -181,9 +180,9 @@ def handle(
     beside: Beside = Beside(),  # noqa: B008 - a value
     component: Component = CLUSTER_SERVICE,
 ) -> Event:
-    """Return the event that a command adds at `at`, about `component` where it is about one; raise where it cannot be recorded.
+    """Return the event that a command adds at time `at`. Component-specific entries are recorded for `component`.
 
-    `UsageError` for words that name nothing, `CaseError` where the case as it is does not allow it.
+    Raises `UsageError` for invalid values, and `CaseError` if the state of the case does not allow the command.
     """
     case, ends = log[0].case, closed_by(log)
     if ends is not None and not _may_follow_an_end(command):
@@ -206,7 +205,7 @@ def handle(
     if component != CLUSTER_SERVICE and (is_of_a_component(kind, body) or body.get("act") in its_own):
         body["component"] = component.plain()
     if isinstance(command, Reopen | Close) and (turn := _last_turn(log)) is not None:
-        # Closing and reopening take turns, whatever the clocks of those who write say.
+        # Closing and reopening must alternate, even if the writers' clocks disagree.
         body["when"] = max(command.when, str(turn.body["when"]))
     return append(log, case, at, kind, _without_secrets({**body, **_beside(beside)}), salt, APART)
 
@@ -270,7 +269,7 @@ def _asked(command: Ask) -> dict[str, Any]:
 
 
 def _request(log: Sequence[Event], event: int) -> int:
-    """Return which request has been met; raise where none, or more than one, is open."""
+    """Return the event number of the request being fulfilled. Raise if it is not open or is ambiguous."""
     waiting = open_requests(log)
     if event in waiting or (not event and len(waiting) == 1):
         return event or next(iter(waiting))
@@ -367,7 +366,7 @@ def _recorded(log: Sequence[Event], command: Record) -> dict[str, Any]:
 
 
 def _first_named(log: Sequence[Event], effort: str) -> int:
-    """Return the event that first named an effort, so that its outcomes belong together also when names are removed."""
+    """Return the event that first named an effort. This links its outcomes even after the names are erased."""
     for event in log:
         if event.body.get("what") == "effort" and event.body["effort"] == effort:
             return int(event.body.get("first", event.number))
@@ -390,20 +389,20 @@ def _one_of(text: str, known: Sequence[str], what: str) -> None:
 
 
 def acts_of(party: str, duties: Iterable[Duty], component: Component = CLUSTER_SERVICE) -> tuple[str, ...]:
-    """Return the acts a party can be recorded to do about a component: those of the catalogue, and those its clauses name."""
+    """Return the actions that can be recorded for a party and component: the built-in ones and those named by its clauses."""
     named = [one.clause.act for one in duties if one.clause.party == party]
     return tuple(dict.fromkeys([*(name for name, act in ACTS.items() if party in act.by and is_for(name, component)), *named]))
 
 
 def act_named(typed: str, party: str, duties: Sequence[Duty], component: Component) -> str:
-    """Return the act that somebody means, also by another name that a duty gives it; else what was typed."""
+    """Resolve a typed action, including aliases defined by duties. Unknown text is returned unchanged."""
     aliases = {alias: duty.clause.act for duty in duties if duty.clause.party == party for alias in duty.clause.act_aliases}
     name = _as_named(typed, (*acts_of(party, duties, component), *aliases, "refer-to-vendor", "remove-component"))
     return aliases.get(name) or act_for(name, component)
 
 
 def _as_named(typed: str, known: Sequence[str]) -> str:
-    """Return the known name that somebody typed with spaces or capitals, else what was typed."""
+    """Normalise spaces and capitals if that gives a known name."""
     name = "-".join(typed.lower().split())
     return name if typed not in known and name in known else typed
 
@@ -411,7 +410,7 @@ def _as_named(typed: str, known: Sequence[str]) -> str:
 def _check_act(party: str, act: str, duties: tuple[Duty, ...], component: Component) -> None:
     _one_of(party, PARTIES, "party")
     own = acts_of(party, duties, component)
-    # Whatever the components are, the customer may have been sent to any vendor.
+    # A referral to any vendor can be recorded, regardless of the components.
     if act in own or (act in ACTS and refers_to_vendor(act) and party in ACTS[act].by):
         return
     if act in ACTS and party in ACTS[act].by:

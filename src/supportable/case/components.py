@@ -1,7 +1,7 @@
-"""The third-party components of a case, read from its log: which there are, which one an entry is about, and which is in focus.
+"""Derives the third-party components of a case, and the default one, from its log.
 
-Each component has its own course: attribution, reproduction, removal and referral count for it alone, all other entries for every one.
-An entry holds its component whole, so that a log needs no vocabulary to be read.
+Cause, reproduction, removal and referral are tracked per component; all other entries apply to every component. An entry embeds its
+component, so that a log can be read without the vocabulary.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ RECORDS_OF_A_COMPONENT = ("attribution", "reproduction", "vendor")
 
 
 def is_of_a_component(kind: str, body: Mapping[str, Any]) -> bool:
-    """Whether an entry is by its nature about one component."""
+    """Whether an entry is of a kind that concerns one component."""
     if kind == "acted" or body.get("what") == "deadline":
         act = str(body["act"])
         return ACTS[act].of_component if act in ACTS else refers_to_vendor(act)
@@ -26,19 +26,19 @@ def is_of_a_component(kind: str, body: Mapping[str, Any]) -> bool:
 
 
 def component_of(kind: str, body: Mapping[str, Any]) -> Component | None:
-    """Return the component that an entry is about, `None` for one about the whole case. Earlier versions knew only the cluster service."""
+    """Return the component of an entry, or `None` if it concerns the whole case. Earlier versions knew only the cluster service."""
     if "component" in body:
         return component_from(body["component"])
     return CLUSTER_SERVICE if is_of_a_component(kind, body) else None
 
 
 def is_about(kind: str, body: Mapping[str, Any], component: Component) -> bool:
-    """Whether an entry counts for a component."""
+    """Whether an entry applies to a component."""
     return component.has_id((component_of(kind, body) or component).id)
 
 
 def renamed(before: Sequence[Component], now: Sequence[Component]) -> list[Component]:
-    """Return the components of new evidence; the one that takes the place of an unnamed one of its kind inherits that one's entries."""
+    """Return the components of new evidence. One that replaces an unnamed component of its kind inherits that one's entries."""
     former = {component.id: component.formerly for component in before}
     for old in before:
         heirs = [new.id for new in now if new.id not in former and not set(new.kinds).isdisjoint(old.kinds)]
@@ -48,7 +48,7 @@ def renamed(before: Sequence[Component], now: Sequence[Component]) -> list[Compo
 
 
 def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Component, ...]:
-    """Return the components that the evidence and the other entries of a case name, each by its latest names; at least one."""
+    """Return the components named in a case, with their latest names. The result is never empty."""
     found: dict[str, Component] = {}
     for kind, body in entries:
         if kind == "opened" and "third_party" not in body:
@@ -61,7 +61,7 @@ def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Com
 
 
 def suspects_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> list[str]:
-    """Return the ids of the components that were named as suspects and not ruled out since, the latest last."""
+    """Return the ids of the suspected components that have not been ruled out, most recent last."""
     suspects: dict[str, None] = {}
     for kind, body in entries:
         named = list(reversed(body.get("suspects", ())))
@@ -75,9 +75,9 @@ def suspects_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> list[str]:
 
 
 def in_focus(entries: Sequence[tuple[str, Mapping[str, Any]]], components: Sequence[Component]) -> Component:
-    """Return the component that a command without one is about.
+    """Return the default component for commands.
 
-    That is a third party's cluster service, unless the opening named other suspects; otherwise the latest suspect, else the first.
+    This is a third-party cluster service, unless the opening named other suspects. Otherwise it is the latest suspect, or the first.
     """
     by_id, opening = {name: component for component in components for name in (component.id, component.formerly)}, entries[0][1]
     named = opening.get("suspects", ())
@@ -89,7 +89,7 @@ def in_focus(entries: Sequence[tuple[str, Mapping[str, Any]]], components: Seque
 
 
 def called(components: Sequence[Component], text: str) -> Component | None:
-    """Return the component that somebody means by its id, product, maker or kind; raise `UsageError` where that fits several."""
+    """Find a component by id, product, vendor or kind. Raise `UsageError` if several match."""
     found = [component for component in components if component.has_id(text)] or [
         component for component in components if is_called(component, text)
     ]
@@ -99,7 +99,7 @@ def called(components: Sequence[Component], text: str) -> Component | None:
 
 
 def described(component: Component) -> str:
-    """Return a component with its kind and maker.
+    """Describe a component with its kind and vendor.
 
     >>> described(CLUSTER_SERVICE._replace(product="Acme HA", maker="Acme"))
     'Acme HA (cluster service by Acme)'

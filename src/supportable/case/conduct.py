@@ -1,8 +1,4 @@
-"""Both sides held to the text: what each party may and must do now, and what the policy holds against what was done.
-
-In: the log of a case and the duties the policy has for its deployment. Out: `Next` for each party; objections, each with its clause. An
-act that the policy did not allow stays in the log, because it happened; it is held against the clause here.
-"""
+"""Checks compliance: each party's current duties, and the policy's objections to the recorded actions."""
 
 from __future__ import annotations
 
@@ -19,7 +15,7 @@ from supportable.policy.clauses import PARTIES, VENDORS
 
 
 class Objected(NamedTuple):
-    """An objection of the policy, and the event it is about (0 for a duty that was not done)."""
+    """A compliance problem and the event that caused it (0 for an unfulfilled duty)."""
 
     number: int
     when: str
@@ -27,10 +23,10 @@ class Objected(NamedTuple):
 
 
 class Next(NamedTuple):
-    """What a party may and must do now (`now`), what it has done (`done`), what is over (`ended`), and what is not allowed or due yet.
+    """A party's duties, grouped by status.
 
-    `unclear` holds what may be in force: something that decides it is not recorded, or it is not known whether the clause applies.
-    `always` holds duties that no case begins or ends.
+    `unclear` duties may be in effect: a condition is not recorded, or it is unknown whether the clause applies. `always` duties do not
+    depend on the state of a case.
     """
 
     party: str
@@ -43,11 +39,11 @@ class Next(NamedTuple):
 
 
 _FINISHED = ("must", "will-try", "should")
-"""A duty of these kinds is over when it is done; a permission or a prohibition is not."""
+"""Modalities whose duties are finished once they are done, unlike permissions and prohibitions."""
 
 
 def next_acts(state: State, duties: Iterable[Duty]) -> tuple[Next, ...]:
-    """Return for each party, in the order of `PARTIES`, how its duties stand."""
+    """Return each party's duties by status, in the order of `PARTIES`."""
     found = standings(duties, state)
     made = []
     for party in PARTIES:
@@ -68,23 +64,21 @@ def _place(one: Standing) -> str:
         return "done" if one.done and clause.modality in _FINISHED and clause.act not in ONGOING else "now"
     if clause.modality == "may" or one.truth is FALSE:
         return "not_yet"
-    # A duty whose conditions nobody recorded is not due yet; one whose application is unknown may well be.
+    # A duty with unrecorded conditions is not due yet, but one that may or may not apply could be.
     return "not_yet" if one.lacking and one.applies is TRUE else "unclear"
 
 
 Earlier = Sequence[tuple[str, Sequence[Duty]]]
-"""The duties by the evidence of before, each until the time at which newer evidence came."""
+"""The duties under previous evidence, each with the time at which it was superseded."""
 
 
 def conduct(
     log: Sequence[Event], duties: Sequence[Duty], today: str, earlier: Earlier = (), component: Component = CLUSTER_SERVICE
 ) -> tuple[Objected, ...]:
-    """Return what the policy holds against what was done, in the order in which it happened, then the duties that were not met.
+    """Return the objections to recorded actions in chronological order, followed by the unfulfilled duties.
 
-    Each act is held against what the evidence of its time asked for. Acts about other components are left out.
-
-    A duty counts as not met when the case was closed without a solution, or an agreed deadline had passed (by `today`, an ISO date), before
-    it was done.
+    Each action is checked against the evidence available at its time. Actions about other components are ignored. A duty is not met if it
+    was still undone when the case closed without a solution, or when an agreed deadline passed (as of `today`, an ISO date).
     """
     fold, found = StateSoFar(log[0], component), []
     for done in happened(log):
@@ -97,7 +91,7 @@ def conduct(
 
 
 def together(courses: Sequence[Sequence[Objected]]) -> tuple[Objected, ...]:
-    """Return the objections in the courses of several components, each once; those to events first, in the order of their times."""
+    """Merge the objections for several components without duplicates. Those about events come first, in chronological order."""
     once: dict[tuple[object, ...], Objected] = {}
     for one in (one for course in courses for one in course):
         held = one.objection
@@ -121,7 +115,7 @@ def _objections(duties: Sequence[Duty], state: State, done: Done, component: Com
 
 def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today: str) -> Iterator[Objected]:
     state = ledger.state
-    # Whether a duty was in force is asked of the case as it was before it was closed.
+    # A closed case has no duties, so evaluate them as if it were still open.
     owed = [one for one in standings(duties, state._replace(is_open=True)) if one.truth is TRUE and one.clause.modality in _FINISHED]
     for line in ledger.deadlines:
         clause = next((one.clause for one in owed if (one.clause.party, one.clause.act) == (line.party, line.act)), None)
@@ -136,14 +130,14 @@ def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today
         if asked.until and asked.until < (met[asked.met][:10] if asked.met else today):
             why = f"was due by {asked.until}, as requested in event {asked.number}; the policy does not require it"
             yield Objected(0, "", Objection(kind=NOT_MET, party=asked.party, act=asked.words, clause=None, why=why))
-    # Who has what he came for, or gave up, has no use for what was still to be done.
+    # Outstanding duties are irrelevant once the issue is resolved or the customer withdraws.
     if state.end not in ("referred", "unresolved"):
         return
     agreed = {(line.party, line.act) for line in ledger.deadlines}
     for one in owed:
         clause = one.clause
         if state.end == "referred" and clause.party in VENDORS:
-            continue  # its work begins where this case ends
+            continue  # the other vendor's work starts where this case ends
         if not one.done and (clause.when or clause.until) and (clause.party, clause.act) not in agreed:
             why = "the case was closed with no record that it was " + ("done" if clause.modality == "must" else "tried")
             yield Objected(0, "", Objection(kind=NOT_MET, party=clause.party, act=clause.act, clause=clause, why=why))

@@ -1,9 +1,9 @@
-"""The log of a case: events, each sealed with the digest of the one before.
+"""The log of a case: a hash chain of events with JSON bodies.
 
-In: plain JSON values. Out: sealed events, the problems of a log, and lines of export files. Names and free texts are sealed apart: the
-event holds their salted digests, so that they can be removed while its seal holds. What one would get wrong: the chain alone shows a
-change, a removal or an insertion, but neither a removal at the end nor a log that somebody wrote anew from one event on; for those
-`check_log` needs a receipt, the number and digest of an event that somebody kept elsewhere.
+Names and free text are stored outside the chain. An event contains only their salted hashes, so they can be erased without invalidating it.
+
+The chain reveals changed, removed and inserted events, but not a log that was truncated or rewritten from some event on. To detect those,
+`check_log` needs a receipt: the number and hash of an event, saved elsewhere.
 """
 
 from __future__ import annotations
@@ -19,10 +19,10 @@ from typing import Any, NamedTuple
 from supportable.errors import EventError, Place, Problem
 
 DEEPEST = 64
-"""How deep lists and mappings may nest: far below where Python's JSON reader gives up, on every machine."""
+"""The maximum nesting depth, far below the limit of Python's JSON parser on any machine."""
 
 MOST_BITS = 1024
-"""The longest whole number: far below the 4,300 digits at which Python refuses to read one back."""
+"""The maximum size of an integer, far below the 4,300 digits that Python refuses to parse."""
 
 _NAME = re.compile(r"[^\s\x00-\x1f\x7f](?:[^\x00-\x1f\x7f]{0,198}[^\s\x00-\x1f\x7f])?")
 _AT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z", re.ASCII)
@@ -30,7 +30,7 @@ _DIGEST = re.compile(r"[0-9a-f]{64}")
 
 
 class Event(NamedTuple):
-    """One thing that happened in a case; `digest` seals all the other fields."""
+    """One entry in the log of a case. `digest` covers all other fields."""
 
     case: str
     number: int
@@ -41,26 +41,26 @@ class Event(NamedTuple):
     body: Mapping[str, Any]
     """Plain JSON values."""
     previous: str
-    """The digest of the event before, "" for the first."""
+    """The digest of the previous event, or "" for the first."""
     digest: str
-    """Hex SHA-256 over `canonical` of a mapping of all of the above by their names, the body as `sealed_body` gives it."""
+    """The hex SHA-256 of the `canonical` mapping of the fields above, with the body as returned by `sealed_body`."""
     salt: str = ""
-    """What the digests of the texts were made with; "" where nothing is sealed apart, and once the texts were removed."""
+    """The salt of the text hashes. Empty if the event has no erasable text, or it has been erased."""
     seals: Mapping[str, str] = MappingProxyType({})
-    """For each part of the body that is sealed apart the digest of salt and value."""
+    """For each erasable body field, the hash of the salt and the value."""
 
 
 SEALED = "sealed"
-"""The key of a sealed body that holds the digests of what lies beside it."""
+"""The key in a hashed body that holds the hashes of its erasable fields."""
 REMOVED_TEXT = "[removed]"
 REMOVAL = "removed"
-"""The kind of the event that says which texts were removed; `emptied` of its body are the numbers of events without texts apart."""
+"""The kind of an erasure event. `emptied` in its body lists the events that lost their whole body."""
 
 _TYPES = {"case": str, "number": int, "at": str, "kind": str, "body": dict, "previous": str, "digest": str}
 
 
 def canonical(value: object) -> bytes:
-    """Give the one JSON form of a value: keys sorted by code point, no spaces, UTF-8, floats as Python's `repr`.
+    """Return the canonical JSON of a value: keys sorted by code point, no spaces, UTF-8, floats as Python's `repr`.
 
     >>> canonical({"rate": 0.05, "b": [True, None, "Zürich"]}).decode()
     '{"b":[true,null,"Zürich"],"rate":0.05}'
@@ -69,7 +69,7 @@ def canonical(value: object) -> bytes:
 
 
 def parse(text: str | bytes) -> Any:
-    """Read the one JSON value of a text; what JSON leaves open (a key twice, `NaN`), or `canonical` would refuse, is refused."""
+    """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical` would reject."""
     try:
         return _plain(_READER.decode(text if isinstance(text, str) else text.decode()), "value", DEEPEST)
     except (ValueError, RecursionError) as error:
@@ -78,7 +78,7 @@ def parse(text: str | bytes) -> Any:
 
 
 def sealed_body(event: Event) -> dict[str, Any]:
-    """Return the body that the digest of an event is about: what is sealed apart is gone from it, and its digests are there."""
+    """Return the body that an event's digest covers, with hashes in place of the erasable fields."""
     if not event.seals:
         return dict(event.body)
     apart = {name: [] if isinstance(event.body.get(name), list) else REMOVED_TEXT for name in event.seals}
@@ -86,12 +86,12 @@ def sealed_body(event: Event) -> dict[str, Any]:
 
 
 def texts_of(event: Event) -> dict[str, Any]:
-    """Return what lies beside a sealed body, and can be removed."""
+    """Return the erasable fields of an event."""
     return {name: event.body.get(name) for name in event.seals} if event.salt else {}
 
 
 def unsealed(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
-    """Return an event as people read it, from its sealed body and what lies beside that."""
+    """Rebuild a readable event from its hashed body and its separately stored text."""
     seals = event.body.get(SEALED)
     if not isinstance(seals, Mapping) or not all(type(one) is str and _DIGEST.fullmatch(one) for one in seals.values()):
         return event
@@ -104,9 +104,9 @@ def unsealed(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
 def append(
     log: Sequence[Event], case: str, at: str, kind: str, body: Mapping[str, Any], salt: str = "", apart: Collection[str] = ()
 ) -> Event:
-    """Seal the event that follows the last one of `log`; of `log`, only its last event is looked at.
+    """Return the event that follows `log`. Only the last event of `log` is used.
 
-    With a `salt`, which nobody can guess, the parts of the body that `apart` names are sealed so that they can be removed.
+    With an unguessable `salt`, the body fields named in `apart` are hashed separately so that they can be erased.
     """
     number, previous = (log[-1].number + 1, log[-1].digest) if log else (1, "")
     plain = _plain(body, "body", DEEPEST - 1)
@@ -131,7 +131,7 @@ def append(
 
 
 def is_sealed(event: Event) -> bool:
-    """Whether the digest of an event is that of what it says, and each text is the one that was sealed."""
+    """Whether an event's digest and the hashes of its erasable fields match its content."""
     return event.digest == _seal(event) != "" and not _other_texts(event)
 
 
@@ -140,28 +140,28 @@ def _seal_of(salt: str, value: Any) -> str:
 
 
 def _other_texts(event: Event) -> list[str]:
-    """Name the texts that are not those that were sealed."""
+    """Return the erasable fields that do not match their hashes."""
     return [name for name, value in texts_of(event).items() if _seal_of(event.salt, value) != event.seals[name]]
 
 
 def check_log(
     events: Sequence[Event], head: str | None = None, count: int | None = None, places: Sequence[Place] | None = None
 ) -> list[Problem]:
-    """Find every change, removal and insertion, and name the event.
+    """Report every changed, removed or inserted event.
 
-    `head` and `count` are a receipt: the digest of an event that somebody kept, and its number. The log may have grown since.
-    `places` says where each event was read, for the problems to say so too.
+    `head` and `count` are a receipt: the digest and number of an event. The log may have grown since. `places` gives the source location of
+    each event for error messages.
     """
     problems: list[Problem] = []
     emptied = {number for event in events if event.kind == REMOVAL and is_sealed(event) for number in event.body.get("emptied", ())}
     due, before = 1, {""}
     for position, event in enumerate(events):
         place = places[position] if places else None
-        # Of an event that was emptied its digest is left, which its neighbours and receipts vouch for.
+        # An emptied event retains only its digest, which its neighbours and receipts confirm.
         seal, number = event.digest if event.number in emptied and not event.body else _seal(event), event.number
         found: list[str] = []
         if not seal or event.digest != seal:
-            # Nothing it says counts now; both digests may be the old one, so that what follows is not blamed.
+            # Ignore its content. Either digest may be the original, so accept both to avoid blaming the next event.
             number = due
             found.append("was changed: its hash does not match its content")
         else:
@@ -175,7 +175,7 @@ def check_log(
 
 
 def to_line(event: Event) -> str:
-    """Write an event as one line of JSON, without the line end; its digest is that of the line without `digest`."""
+    """Serialise an event as one line of JSON, without a line ending."""
     told = event._replace(body=sealed_body(event))._asdict()
     del told["seals"]
     if event.salt:
@@ -186,7 +186,7 @@ def to_line(event: Event) -> str:
 
 
 def from_line(text: str, place: Place | None = None) -> Event:
-    """Read what `to_line` wrote; whether its digest is right is for `check_log` to say."""
+    """Parse the output of `to_line`. The digest is not verified; see `check_log`."""
     try:
         return event_of(parse(text))
     except EventError as error:
@@ -194,7 +194,7 @@ def from_line(text: str, place: Place | None = None) -> Event:
 
 
 def event_of(written: object) -> Event:
-    """Read an event from the mapping that `parse` gave; refuses fields that are missing, of another kind, or not of an event."""
+    """Build an event from parsed JSON, rejecting missing, mistyped and unknown fields."""
     if not isinstance(written, dict):
         raise EventError("an event must be a mapping")
     for name, kind in _TYPES.items():
@@ -215,7 +215,7 @@ def event_of(written: object) -> Event:
 
 
 def _seal(event: Event) -> str:
-    """Digest what the event says; "" when that has no canonical form, which no event may state."""
+    """Compute the digest of an event, or "" if it has no canonical form. An empty digest is never valid."""
     try:
         return _digest(event)
     except EventError:
@@ -228,7 +228,7 @@ def _digest(event: Event) -> str:
 
 
 def _ill_formed(event: Event) -> Iterator[str]:
-    """Say what is wrong with an event by itself."""
+    """Yield the problems of an event in isolation."""
     for name, text in (("case", event.case), ("kind", event.kind)):
         if not _NAME.fullmatch(text):
             yield f"its {name} must be 1 to 200 characters, without line breaks or leading and trailing spaces"
@@ -237,7 +237,7 @@ def _ill_formed(event: Event) -> Iterator[str]:
 
 
 def is_time(text: str) -> bool:
-    """Whether a text is a time as events carry it: UTC, with seconds and `Z`."""
+    """Whether a string is a timestamp in the log's format: UTC, with seconds and `Z`."""
     if not _AT.fullmatch(text):
         return False
     try:
@@ -248,7 +248,7 @@ def is_time(text: str) -> bool:
 
 
 def _out_of_place(event: Event, due: int, before: set[str], case: str) -> Iterator[str]:
-    """Say why a sealed event cannot stand where number `due` is due, after an event of one of the digests `before`."""
+    """Yield the reasons why an event cannot be number `due`, following an event with one of the digests in `before`."""
     yield from (f"is not well formed: {reason}" for reason in _ill_formed(event))
     if event.case != case:
         yield f"belongs to case `{event.case}`, but the log belongs to case `{case}`"
@@ -276,7 +276,7 @@ _text = json.JSONEncoder(ensure_ascii=False, allow_nan=False, sort_keys=True, se
 
 
 def _plain(value: Any, where: str, room: int) -> Any:
-    """Copy a value as dicts and lists of exact JSON kinds; what would not come back the same is refused."""
+    """Copy a value using exact JSON types, rejecting anything that would not survive a round trip."""
     kind = type(value)
     if kind is str:
         if not value.isascii() and not _encodes(value):

@@ -1,8 +1,4 @@
-"""New evidence in a case, environments of trials, and files that belong to entries.
-
-In: files and a case. Out: what is known now, judged by the policy that the case keeps, and what that changes for both sides; environments;
-files with their digests.
-"""
+"""Adds evidence to a case, checks trial environments, and reads attachments."""
 
 from __future__ import annotations
 
@@ -32,11 +28,11 @@ from supportable.policy.clauses import Clause
 from supportable.policy.question import Question
 
 FILE_MOST = 10_000_000
-"""How large a file may be that belongs to an entry, in bytes: a case is to be moved and backed up as one file."""
+"""The maximum size of an attachment in bytes. A case must stay small enough to move and back up as one file."""
 
 
 class Change(NamedTuple):
-    """What a party must, may or must not do now, or no longer."""
+    """A duty that started (`now`) or stopped being in effect."""
 
     party: str
     now: bool
@@ -45,14 +41,14 @@ class Change(NamedTuple):
 
 
 class Compared(NamedTuple):
-    """What a case said before new evidence and says now; `today`: what the documents of today say, "" where that is the same."""
+    """The answers before and after new evidence. `today` is the answer under today's policy, or "" if its status is the same."""
 
     before: str
     after: str
     changes: tuple[Change, ...]
     today: str = ""
     remarks: tuple[str, ...] = ()
-    """Facts that are no longer so, and files that were not read."""
+    """Notes on replaced facts and unreadable files."""
 
 
 def judge_again(
@@ -66,7 +62,7 @@ def judge_again(
     beside: Beside = NOTHING_BESIDE,
     contents: Mapping[str, bytes] | None = None,
 ) -> tuple[CaseFile, Compared]:
-    """Add evidence to what a case knows, judge it by the policy of the case, and say what changed."""
+    """Merge new evidence into a case, check it under the case's policy, and report the changes."""
     reading = read_for_case(paths)
     known = with_reading(case.deployment, reading)
     policy = policy_of(store, case, today.cache)
@@ -87,7 +83,7 @@ def judge_again(
 
 
 def told(case: CaseFile) -> str:
-    """Return the overall answer of a case in a sentence, or its strict verdict where only some documents were asked."""
+    """Return the overall headline of a case, or its verdict label if it is limited to certain documents."""
     return overall_of(case.answer).headline if case.answer is not None else case.verdict.label
 
 
@@ -121,9 +117,9 @@ LEVELS = {SUPPORTED: "full", LIMITED: "limited", NOT_SUPPORTED: "unsupported"}
 def judge_environment(
     case: CaseFile, store: CaseStore, paths: Sequence[Path | str] | Reading, name: str, role: str, cache: Path | None, vouched: bool = False
 ) -> tuple[Environment, dict[str, bytes]]:
-    """Read and judge the deployment that trials are made in, by the policy of the case; return it with the content that holds it.
+    """Check a trial environment under the case's policy, and return it with its snapshot for the store.
 
-    It is judged as the answer is: what is ordinary counts until somebody says otherwise. `vouched` where a person stands for the rest.
+    The usual assumptions apply. `vouched` means that a person confirms the remaining unknown facts.
     """
     deployment = read_for_case(paths).deployment
     policy = policy_of(store, case, cache)
@@ -143,7 +139,7 @@ def judge_environment(
         )
     snapshot = canonical(plain_of(deployment))
     digest = sha256(snapshot).hexdigest()
-    # For the cluster service, trials say whether the issue appears in a fully supported environment, and no more.
+    # For the cluster service, trials show only whether the issue appears in a fully supported environment.
     there = {CLUSTER_SERVICE.id, *(component.id for component in components_of(deployment, policy.issuer))}
     environment = Environment(
         name=name or deployment.name,
@@ -160,7 +156,7 @@ def judge_environment(
 
 
 def file_digest(path: Path) -> tuple[str, str]:
-    """Return a file's name and the digest of its bytes as they are."""
+    """Return a file's name and the digest of its unredacted bytes."""
     return path.name, sha256(_bytes_of(path)).hexdigest()
 
 
@@ -175,14 +171,14 @@ def _bytes_of(path: Path) -> bytes:
 
 
 def kept_files(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str], ...], dict[str, bytes]]:
-    """Return files for an entry, each with the digest of what is kept of it, and that content; passwords in texts are blacked out."""
+    """Read attachments and return their names and digests, and their contents by digest. Passwords in text files are redacted."""
     named, contents = [], {}
     for path in map(Path, paths):
         data = _bytes_of(path)
         try:
             data = without_passwords(data.decode()).encode()
         except UnicodeDecodeError:
-            pass  # no text: kept as it is
+            pass  # binary files are stored unchanged
         digest = sha256(data).hexdigest()
         named.append((path.name, digest))
         contents[digest] = data
@@ -190,7 +186,7 @@ def kept_files(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str], ...]
 
 
 def files_of(case: CaseFile) -> Mapping[str, str]:
-    """Return the digest of each file that a case keeps, by the number of its event and its name."""
+    """Return the digest of each attachment, keyed by event number and file name."""
     found: dict[str, Any] = {}
     for event in case.log:
         found |= {f"{event.number}-{name}": digest for name, digest in event.body.get("files", ())}

@@ -1,7 +1,7 @@
-"""Names and free texts go from a case at the end of a retention period; what it came to, and its seals, stay.
+"""Erases names and free text from a case, leaving its status and hash chain intact.
 
-In: a log. Out: what is to be removed, and the log as it reads afterwards. Events that seal their texts apart lose these alone. An event of
-before loses its whole body, of which the digest stays; what else it said is said again by the event of the removal, and counts.
+Events with separately hashed text lose only that text. An event from an earlier version loses its whole body and retains its digest; the
+erasure event repeats its non-personal fields.
 """
 
 from __future__ import annotations
@@ -17,19 +17,19 @@ from supportable.errors import UsageError
 
 
 def restored(log: Sequence[Event]) -> tuple[Event, ...]:
-    """Return a log in which the events that were emptied say again what the event of their removal holds of them."""
+    """Refill emptied events with the fields that their erasure event repeats."""
     again = {int(number): body for event in log if event.kind == REMOVAL for number, body in event.body["restated"].items()}
     return tuple(event._replace(body=again[event.number]) if event.number in again and not event.body else event for event in log)
 
 
 def forget(log: Sequence[Event], numbers: Collection[int]) -> tuple[Removal, dict[str, Any]]:
-    """Return what goes with the texts of some events (all where none is named), and what the event of the removal is to hold."""
+    """Plan the erasure of some events (all if `numbers` is empty). Return the store operation and the body of the erasure event."""
     for number in numbers:
         if not 1 <= number <= len(log):
             raise UsageError(f"event {number} does not exist", None, "`supportable case show` lists the event numbers")
     chosen = [event for event in log if event.kind != REMOVAL and (not numbers or event.number in numbers)]
     apart = [event for event in chosen if event.salt]
-    # Events that read as they were said again have an empty body already.
+    # These events have already been emptied in the store.
     gone = {int(number) for event in log if event.kind == REMOVAL for number in event.body["restated"]}
     whole = [event for event in chosen if not event.seals and event.number not in gone and any(event.body.get(name) for name in APART)]
     files = files_only_of(log, {event.number for event in apart})
@@ -41,7 +41,7 @@ def forget(log: Sequence[Event], numbers: Collection[int]) -> tuple[Removal, dic
 
 
 def without_texts(log: Sequence[Event], removal: Removal) -> tuple[Event, ...]:
-    """Return a log as it reads once the texts are gone."""
+    """Return a log as it will read after an erasure."""
     gone = {*removal.texts, *removal.bodies}
     efforts = {one.number: one.body["first"] for one in happened(log) if one.body.get("what") == "effort"}
     return tuple(event._replace(body=_bare(event, efforts), salt="") if event.number in gone else event for event in log)

@@ -1,7 +1,6 @@
-"""A case or a rehearsal -> HTML pages that stand alone, with the same content as the text report.
+"""Self-contained HTML reports about cases, with the same content as the text reports.
 
-In: what `casework` hands over, and a function that writes a time in the reader's time zone. Out: one page, by the template and the rules
-of `pages`. Nothing is shown by colour alone: "must not" has a cross and a double border, a clause a solid line.
+Colour is never the only cue: "must not" has a cross and a double border, and an action under a clause has a solid line.
 """
 
 from __future__ import annotations
@@ -70,7 +69,7 @@ _RELATION_TONES = {"known": "full", "ended": "unsupported", "missing": "unsuppor
 
 
 class Interval(NamedTuple):
-    """Where the ends of the rate, and the least rate that matters, stand on the drawn line."""
+    """The x positions of the rate's bounds and of the rate to detect."""
 
     lower: int
     upper: int
@@ -78,12 +77,12 @@ class Interval(NamedTuple):
 
 
 def interval(decision: Decision) -> Interval:
-    """Return where the bounds of a decision stand on the drawn line."""
+    """Return the positions for drawing the bounds of a trial result."""
     return Interval(*(20 + round(480 * one) for one in (decision.lower, decision.upper, decision.goal.rate)))
 
 
 def grouped(found: Sequence[Objected]) -> list[tuple[str, list[tuple[str, list[Objected]]]]]:
-    """Return objections by party, and the ones of each party by kind, in the order in which they were found."""
+    """Group objections by party and then by kind, preserving their order."""
     made: dict[str, dict[str, list[Objected]]] = {}
     for one in found:
         made.setdefault(one.objection.party, {}).setdefault(one.objection.kind, []).append(one)
@@ -91,7 +90,7 @@ def grouped(found: Sequence[Objected]) -> list[tuple[str, list[tuple[str, list[O
 
 
 class Report:
-    """The HTML reports about cases; `local` writes a time in the reader's time zone, the width of the terminal plays no part."""
+    """The HTML reports. `local` formats a time in the reader's time zone, and `width` is ignored."""
 
     def __init__(self, width: int, local: Local) -> None:
         del width
@@ -152,7 +151,7 @@ class Report:
         )
 
     def show(self, case: CaseFile) -> str:
-        """Return a case: what it is, what it has come to, and everything that happened in it."""
+        """Render the status and history of a case."""
         return self._case(
             "case/pages/show.html.jinja", "Support case", case, events=in_order(case.log), struck=struck(case.log), removed=REMOVED_TEXT
         )
@@ -166,7 +165,7 @@ class Report:
         return self._case("case/pages/compared.html.jinja", "New evidence", case, found=found)
 
     def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", _full: bool = True) -> str:
-        """Return for every party what it must, may and must not do now, and what has to be recorded before the rest."""
+        """Render each party's current duties, and the conditions of the others."""
         shown = [one._asdict() for one in nexts if party in ("", one.party)]
         silent = silent_parties(case, nexts, party)
         return self._case(
@@ -183,7 +182,7 @@ class Report:
         )
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
-        """Return what the policy holds against what was done, by party and kind, and which duties were not met by `today`."""
+        """Render the compliance problems as of `today`, by party and kind."""
         parties = {one.objection.party for one in found}
         return self._case(
             "case/pages/conduct.html.jinja",
@@ -198,7 +197,7 @@ class Report:
         )
 
     def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
-        """Return what was recorded last, and what the policy holds against it at once."""
+        """Render the latest entry and any compliance problems that it causes."""
         events: dict[int, Event] = {event.number: event for event in case.log}
         return self._case(
             "case/pages/conduct.html.jinja",
@@ -211,7 +210,7 @@ class Report:
         )
 
     def rehearsal(self, one: Rehearsed) -> str:
-        """Return what the policy allows to happen to a deployment, with a picture of the stages."""
+        """Render the possible outcomes of a case, with a diagram of its stages."""
         shown = diagram(one.rehearsal, stage=one.stage)
         return self._page(
             "case/pages/rehearsal.html.jinja",
@@ -230,7 +229,7 @@ class Report:
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
-        """Return what the trials of each environment decide."""
+        """Render the trial result for each environment."""
         return self._case("case/pages/reproduction.html.jinja", "Trial results", case, found=found, interval=interval)
 
     def plan(self, one: Plan) -> str:

@@ -1,7 +1,4 @@
-"""A case -> JSON, schema `supportable/case/1`: the same content as the text report, as plain values.
-
-In: what `casework` hands over. Out: one JSON document; the same case gives the same bytes. Times are UTC.
-"""
+"""JSON reports about cases (schema `supportable/case/1`). The output is deterministic, and times are UTC."""
 
 from __future__ import annotations
 
@@ -70,7 +67,7 @@ def case_of(case: CaseFile) -> dict[str, Any]:
 
 
 def verdict_of(verdict: Verdict) -> dict[str, Any]:
-    """Return the ends of a verdict."""
+    """Return the level of a verdict and its bounds."""
     words = {name: level.word if level is not None else None for name, level in _ends(verdict).items()}
     return {"issuer": verdict.issuer, **words, "label": verdict.label}
 
@@ -103,7 +100,7 @@ def clause_of(clause: Clause | None) -> dict[str, Any] | None:
 
 
 def standing_of(one: Standing) -> dict[str, Any]:
-    """Return how a duty stands as plain values."""
+    """Return the status of a duty as JSON values."""
     clause = one.clause
     return {
         "modality": clause.modality,
@@ -120,12 +117,12 @@ def standing_of(one: Standing) -> dict[str, Any]:
 
 
 def duty_of(one: Standing) -> dict[str, Any]:
-    """Return the same with the day on which its text was replaced, which the schema of packets does not have."""
+    """Like `standing_of`, plus the date on which the text was replaced, which the packet schema does not have."""
     return {**standing_of(one), "replaced": one.replaced or None}
 
 
 def objection_of(one: Objected) -> dict[str, Any]:
-    """Return what the policy holds against an act as plain values."""
+    """Return a compliance problem as JSON values."""
     objection = one.objection
     return {
         "event": one.number or None,
@@ -140,7 +137,7 @@ def objection_of(one: Objected) -> dict[str, Any]:
 
 
 def course_of(course: Sequence[Transition]) -> list[dict[str, Any]]:
-    """Return a course as plain values."""
+    """Return a sequence of steps as JSON values."""
     return [
         {
             "kind": step.move.kind,
@@ -160,7 +157,7 @@ def _worst(one: Worst | None) -> dict[str, Any] | None:
 
 
 def decision_of(environment: Environment, decision: Decision) -> dict[str, Any]:
-    """Return what the trials of one environment decide."""
+    """Return the trial result for one environment."""
     return {
         "environment": environment._asdict(),
         "outcome": decision.outcome,
@@ -179,13 +176,13 @@ def _goal(goal: Goal) -> dict[str, float]:
 
 
 class Report:
-    """The JSON reports about cases; width and time zone play no part in them."""
+    """The JSON reports. The width and time zone are ignored."""
 
     def __init__(self, width: int, local: Local) -> None:
         pass
 
     def listing(self, rows: Iterable[CaseRow], _where: str, _today: str = "") -> str:
-        """Return all cases with the summaries kept with them."""
+        """Return all cases with their stored summaries."""
         names = ("id", "first_at", "last_at", "events", "summary")
         return _document(cases=[dict(zip(names, (*row[:4], dict(row[4])), strict=True)) for row in rows])
 
@@ -205,7 +202,7 @@ class Report:
         )
 
     def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", _full: bool = True) -> str:
-        """Return how every duty of every party stands."""
+        """Return the status of every duty of every party."""
         found = [
             {"party": one.party, **{name: [duty_of(each) for each in getattr(one, name)] for name in Next._fields[1:]}}
             for one in nexts
@@ -214,11 +211,11 @@ class Report:
         return _document(case=case_of(case), next=found if case.ledger.state.is_open else [])
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
-        """Return what the policy holds against what was done."""
+        """Return the compliance problems."""
         return _document(case=case_of(case), until=today, objections=[objection_of(one) for one in found])
 
     def rehearsal(self, one: Rehearsed) -> str:
-        """Return what the policy allows to happen to a deployment."""
+        """Return the possible outcomes of a case."""
         found, related = one.rehearsal, relationships(one.deployment, one.verdict, one.as_of)
         return _document(
             deployment=one.deployment.name,
@@ -256,7 +253,7 @@ class Report:
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
-        """Return what the trials of each environment decide."""
+        """Return the trial result for each environment."""
         return _document(case=case_of(case), goal=_goal(case.ledger.goal), environments=[decision_of(*one) for one in found])
 
     def plan(self, one: Plan) -> str:
@@ -266,11 +263,11 @@ class Report:
         )
 
     def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
-        """Return what was recorded last, and what the policy holds against it at once."""
+        """Return the latest entry and any compliance problems that it causes."""
         return _document(case=case_of(case), event=event_of(case.log[-1]), objections=[objection_of(one) for one in held])
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
-        """Return whether a case is whole."""
+        """Return the result of verifying a case."""
         problems = [problem.message for problem in found.problems]
         receipt = {"number": found.number, "digest": found.digest}
         removed = [{"at": event.at, "events": event.body["events"], "why": event.body["text"]} for event in found.removed]
@@ -279,7 +276,7 @@ class Report:
         )
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        """Return what the trials of a lab came to."""
+        """Return the results of a lab run."""
         return _document(lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*one) for one in found])
 
     def attribution(self, case: CaseFile, found: Sequence[Difference], step: Attributed) -> str:

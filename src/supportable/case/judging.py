@@ -1,7 +1,6 @@
-"""A deployment is judged for a case: by whose policy, and what that obliges whom to do.
+"""Selects the policy for a case and derives its verdict and duties.
 
-In: a deployment, and a question or the policy that a case keeps. Out: a verdict and duties. A case is run by
-the policy it was opened under, which is kept with it, whatever ships today.
+A case always follows the policy that it was opened under, which is stored with it.
 """
 
 from __future__ import annotations
@@ -37,24 +36,23 @@ _TRUTHS: tuple[Truth, ...] = (FALSE, UNKNOWN, TRUE, FALSE, UNKNOWN)
 
 
 class Contents(Protocol):
-    """What keeps the deployments and packs of a case, as a store does."""
+    """A source of the stored deployments and packs of a case."""
 
     def content(self, digest: str) -> bytes:
-        """The bytes of a digest."""
+        """Return the content with this digest."""
 
 
 class Policy(NamedTuple):
-    """What a case is run by: compiled packs of one issuer, narrowed to documents and dates."""
+    """The compiled packs of one vendor that govern a case, narrowed to its documents and dates."""
 
     issuer: str
     compiled: tuple[Compiled, ...]
     others: tuple[Compiled, ...] = ()
-    """The packs of the other issuers that are involved: they answer what this one's documents are not about. They give duties
-    only to the maker of a component."""
+    """The packs of the other vendors involved. They fill gaps, and give duties only to the vendor of a component."""
 
 
 def judged(deployment: Deployment, question: Question, issuer: str, compiled: Sequence[Compiled] = ()) -> tuple[Policy, Verdict]:
-    """Return the policy of the one issuer that speaks about a deployment, and its verdict; `compiled`: the packs, if open already."""
+    """Return the policy and verdict of the one vendor that applies. Pass `compiled` if the packs are already loaded."""
     compiled = compiled or compiled_packs(question)
     verdicts = judge_deployment(deployment, compiled)
     speaking = [one for one in verdicts if one.applies and (not issuer or one.issuer == issuer)]
@@ -65,7 +63,7 @@ def judged(deployment: Deployment, question: Question, issuer: str, compiled: Se
             None,
             "a case needs a policy that applies; run `supportable check` to see which facts are missing",
         )
-    # A document that may apply, for all that is known, is no reason to ask whose policy is meant.
+    # A document that only might apply is no reason to ask which vendor is meant.
     applying = tuple(one for one in verdicts if one.applies)
     involved = ground_of(Judgement(deployment=deployment, verdicts=applying, as_of=question.as_of, known=question.known)).involved
     speaking = [one for one in speaking if one.issuer in involved] or speaking
@@ -82,9 +80,9 @@ def judged(deployment: Deployment, question: Question, issuer: str, compiled: Se
 
 
 def case_vendors(deployment: Deployment, involved: Sequence[str]) -> list[str]:
-    """Return the vendors that a case may be with unless one is named: those whose products run on the others' components."""
+    """Return the default candidates for a case's vendor: those whose products run on the others' components."""
     vendors = list(involved)
-    # The last kind of component is the lowest.
+    # The last kind of component is the lowest in the stack.
     for component in reversed(components_of(deployment)):
         vendors = [issuer for issuer in vendors if issuer != component.issuer] or vendors
     return vendors
@@ -101,7 +99,7 @@ def question_of(opening: Mapping[str, Any], today: Question | None = None) -> Qu
 
 
 def every_pack(policy: Policy, question: Question) -> list[Compiled]:
-    """Return the packs of all issuers: those that a case keeps, and for the other issuers the installed ones."""
+    """Return the packs of all vendors: those stored with the case, and the installed packs of the remaining vendors."""
     if question.documents:
         return []
     kept = {compiled.pack.id: compiled for compiled in (*policy.compiled, *policy.others)}
@@ -117,7 +115,7 @@ def duties_of(
     answer: Mapping[str, Any] | None = None,
     component: Component = CLUSTER_SERVICE,
 ) -> tuple[Duty, ...]:
-    """Return the duties about a component, with whether each would apply once it is removed: the vendor's, the maker's, the outcome's."""
+    """Return the duties for a component: the provider's, its vendor's, and those implied by the support status."""
     makers = tuple(compiled for compiled in policy.others if compiled.pack.issuer == component.issuer)
     findings = [finding for finding in verdict.findings if finding.clause.kind == "duty"]
     findings += [
@@ -133,7 +131,7 @@ def duties_of(
     for finding in findings:
         if (clause := duty_for(finding.clause, component)) is not None:
             if finding.pack.issuer != policy.issuer and clause.when:
-                # The maker's policy is about its own case, which begins when it is drawn in.
+                # The other vendor's policy covers its own case, which starts when that vendor is involved.
                 clause = clause._replace(when=tuple(dict.fromkeys(("vendor-involved", *clause.when))))
             applies, after = assumed.get(clause.id, _TRUTHS[finding.code]), removed.get(clause.id, FALSE)
             replaced = finding.pack.document(clause.citation.document).replaced
@@ -142,17 +140,17 @@ def duties_of(
 
 
 def level_word(level: Level | None) -> str | None:
-    """Return a level as a case keeps it."""
+    """Return a level in its stored form."""
     return level.word if level is not None else None
 
 
 def ends_of(verdict: Verdict) -> dict[str, str | None]:
-    """Return the ends of a verdict as a case keeps them."""
+    """Return the level and bounds of a verdict in their stored form."""
     return {"level": level_word(verdict.level), "worst": level_word(verdict.worst), "best": level_word(verdict.best)}
 
 
 def kept_deployment(store: Contents, digest: str) -> Deployment:
-    """Return a deployment that a case keeps."""
+    """Load a deployment stored with a case."""
     try:
         return deployment_from(json.loads(store.content(digest)))
     except (ValueError, KeyError, TypeError):
@@ -160,7 +158,7 @@ def kept_deployment(store: Contents, digest: str) -> Deployment:
 
 
 def kept_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None) -> Policy:
-    """Return the policy that a case was opened under, each pack opened once."""
+    """Load the policy that a case was opened under, reading each pack once."""
     question = question_of(opening, Question(cache=cache))
     shipped = {folder.name: folder for folder in pack_folders()}
     made = []

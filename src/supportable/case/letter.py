@@ -1,6 +1,6 @@
-"""The wording of a letter that is due: what happened when, the rule with its source, and what is asked for now.
+"""Composes a letter: the dated events, the rule with its source, and the request.
 
-A letter has fewer than `WORDS_MOST` words. It is drafted with ever less room for names, free text and history until it fits.
+The letter is redrafted with tighter limits on names, free text and history until it has fewer than `WORDS_MOST` words.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ WORDS_MOST = 200
 
 
 class _Room(NamedTuple):
-    """The most words of a free text and of a name, the most reasons, and the most words of a text from the pack."""
+    """The limits of one draft: words per free text, words per name, number of findings, and words per text from the pack."""
 
     text: int
     name: int
@@ -82,11 +82,11 @@ _MEANS = {
     "must": "still supports the product that we run, and we understand that to include help with this issue",
     "will-try": "gives this deployment limited support, and we understand that to include an effort to help",
 }
-"""Help that no clause promises, and that follows from the level of support."""
+"""Sentences for help that follows from the support level rather than from a clause."""
 
 
 class _Draft(ABC):
-    """One attempt at a letter, within a given room."""
+    """One attempt at a letter within given limits."""
 
     def __init__(self, case: CaseFile, due: Due, room: _Room) -> None:
         self.case, self.due, self.room = case, due, room
@@ -96,12 +96,12 @@ class _Draft(ABC):
         is_other = kind_of(due.act) == REFERRAL and due.act != due.component.referral
         other = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
         self.component = self.own._replace(maker=other) if is_other else self.own
-        """The component, with the party that the letter refers to as its maker."""
+        """The component, with the target of the referral as its vendor."""
         duties = [one for one in own_duties(case) if one.applies is TRUE]
         related = (one for one in duties if kind_of(one.clause.act) == kind_of(due.act) != "" and is_permission(one, one.clause.act))
         promised = (one for one in duties if one.clause.act == HELP and one.truth is TRUE and one.clause.modality != "may")
         self.rule = due.rule or next(related, None) or next(promised, None)
-        """The duty to cite. Where no clause speaks of the act: what the policy allows of its kind, or else the promise of help."""
+        """The duty to cite. If no clause covers the action, a permission of the same kind, or else the promise of help."""
 
     def letter(self, sender: Person, recipient: Person) -> Letter:
         ticket, support = self.name(self.case.ledger.about.ticket), f"{self.vendor} Support"
@@ -124,23 +124,23 @@ class _Draft(ABC):
         return "" if text == REMOVED_TEXT else first_words(text, self.room.name)
 
     def quoted(self, text: str, before: str = ": ", after: str = "") -> str:
-        """Return somebody's words as a quotation; nothing for words that were removed or never said."""
+        """Quote typed text. Return "" if it is empty or was erased."""
         words = "" if text == REMOVED_TEXT else first_words(text, self.room.text).rstrip(".")
         return f"{before}“{words}”{after}" if words else ""
 
     def reported(self, who: str) -> str:
-        """Return the first sentence: the issue, and the component with its maker, unless the product's name says that."""
+        """Return the first sentence: the issue and the component, with its vendor unless the product name includes it."""
         own = self.own
         maker = f" (made by {own.maker})" if own.maker and own.maker.casefold() not in own.name.casefold() else ""
         where = f" on a system that uses {own.name}{maker}" if own.product or own.maker else ""
         return f"On {self.opened} {who} reported an issue{where}{self.quoted(self.case.opening['title'])}."
 
     def written(self, rule: Standing) -> Clause:
-        """Return the clause as its pack has it: a case derives duties from other duties, and from requirements."""
+        """Return the clause as written in its pack. A case also derives duties from other duties and from requirements."""
         return next((one.clause for one in self.case.verdict.findings if one.clause.id == rule.clause.id), rule.clause)
 
     def is_written(self, rule: Standing) -> bool:
-        """Whether a duty stands so in its pack."""
+        """Whether a duty is written in its pack rather than derived."""
         written = self.written(rule)
         return (written.kind, written.modality, written.when) == ("duty", rule.clause.modality, rule.clause.when)
 
@@ -193,7 +193,7 @@ _DID = {
 
 
 class _Objection(_Draft):
-    """The customer's letter. Only what is against the policy is called so; otherwise it asks for the basis."""
+    """The customer's letter. It objects only to a breach of the policy; otherwise it asks for the basis of the action."""
 
     @property
     def refused(self) -> str:
@@ -275,14 +275,14 @@ class _Request(_Draft):
         yield from self.citation()
 
     def _reasons(self) -> list[tuple[str, str]]:
-        """Return each day with what was found on it."""
+        """Return the findings grouped by date."""
         log = [done for done in happened(self.case.log) if is_about(done, self.case)]
         found = dict(list(self._findings({done.number: done for done in log}))[: self.room.reasons])
         by_day = groupby((done for done in log if done.number in found), key=lambda done: _day(done.when))
         return [(day, " ".join(found[done.number] for done in same)) for day, same in by_day]
 
     def _findings(self, log: dict[int, Done]) -> Iterator[tuple[int, str]]:
-        """Yield each finding with the number of its event, the weightiest first."""
+        """Yield each finding with its event number, most important first."""
         ledger, name = self.case.ledger, self.own.name
         state, shown = ledger.state, ledger.shown
         if state.attribution in ("suspected", "shown"):
@@ -304,7 +304,7 @@ class _Request(_Draft):
                 yield last.number, f"The last of {count} troubleshooting steps failed{self.quoted(last.body['effort'])}."
 
     def _next(self) -> Iterator[str]:
-        """Yield what the customer is to do, and what the policy assures it of."""
+        """Yield the customer's next steps and the assurances that the policy gives."""
         state = self.case.ledger.state
         later = own_duties(self.case, state._replace(is_open=True, vendor=state.vendor or self.due.kind == REFERRAL))
         in_force = {(one.clause.modality, one.clause.act) for one in later if one.truth is TRUE}

@@ -1,7 +1,7 @@
-"""Which letters a case calls for: the customer's objections, and what the policy lets the engineer ask.
+"""Determines which letters are due in a case.
 
-An objection is due while the policy would still hold the same act against the provider. An engineer's letter is due only while a clause
-that is in force allows its act, whether or not the act is recorded yet.
+An objection is due while the policy would still object to the provider's action. An engineer's letter is due only while a clause in effect
+allows its action, whether or not that action is recorded yet.
 """
 
 from __future__ import annotations
@@ -33,9 +33,9 @@ _ASKS = {
 
 
 class Due(NamedTuple):
-    """A letter that is due, about the provider's `act`. `done` is where the act is recorded; `rule` the duty that the letter cites.
+    """A letter that is due about the provider's `act`.
 
-    `finding` is what the policy holds against the act, for an objection.
+    `done` is the event that records the action, `rule` is the duty to cite, and `finding` is the kind of objection, if any.
     """
 
     kind: str
@@ -51,7 +51,7 @@ class Due(NamedTuple):
 
 
 class Choice(NamedTuple):
-    """The letter to write, the `others` that are due, and where there is none to write, what would make one due."""
+    """The letter to write and the others that are due. If there is none, `not_yet` explains what would make one due."""
 
     due: Due | None
     others: tuple[Due, ...]
@@ -59,7 +59,7 @@ class Choice(NamedTuple):
 
 
 def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> Choice:
-    """Return the latest letter that is due, of a kind and about a component where these are named."""
+    """Return the most recent letter that is due, optionally limited to a kind and a component."""
     case = case.about(component)
     every = letters_due(case)
     due = next((one for one in every if kind in ("", one.kind) and (not component or one.component.id == case.component.id)), None)
@@ -78,7 +78,7 @@ def letters_due(case: CaseFile) -> tuple[Due, ...]:
     log = happened(case.log)
     place = {done.number: number for number, done in enumerate(log, 1)}
     found = [*_objections(case, log), *(due for view in (case, *case.pursued()) for due in _requests(view, log))]
-    # Of acts that are only allowed, the one with the most conditions is the one that the case has come to last.
+    # Among actions that are allowed but not recorded, the one with the most conditions became available last.
     found.sort(key=lambda due: (-place[due.done.number], 0) if due.done else (0, -len(due.rule.clause.when) if due.rule else 0))
     first: dict[tuple[str, str], Due] = {}
     for due in found:
@@ -87,12 +87,12 @@ def letters_due(case: CaseFile) -> tuple[Due, ...]:
 
 
 def is_about(done: Done, case: CaseFile) -> bool:
-    """Whether an entry counts for the component in focus."""
+    """Whether an entry applies to the current component."""
     return components.is_about(done.kind, done.body, case.component)
 
 
 def is_permission(rule: Standing, act: str) -> bool:
-    """Whether a duty allows an act while it is in force."""
+    """Whether a duty allows an action while it is in effect."""
     stronger = ACTS[act].within if act in ACTS else ()
     return rule.clause.act in (act, *stronger) and not rule.clause.modality.endswith("-not")
 
@@ -103,12 +103,12 @@ def _state(case: CaseFile) -> State:
 
 
 def own_duties(case: CaseFile, state: State | None = None) -> list[Standing]:
-    """Return how the provider's duties stand."""
+    """Return the status of the provider's duties."""
     return [one for one in standings(case.duties, state or _state(case)) if one.clause.party == PROVIDER]
 
 
 def _is_settled(case: CaseFile, kind: str) -> bool:
-    """Whether the customer has done what a demand of this kind asks, or it has lost its point."""
+    """Whether the customer has already complied with a demand of this kind, or made it unnecessary."""
     state = case.ledger.state
     if kind == REPRODUCTION:
         return state.without in ("appears", "gone") or state.removal == "done"
@@ -127,13 +127,13 @@ def _objections(whole: CaseFile, log: list[Done]) -> Iterator[Due]:
         now = objections(case.duties, _state(case), PROVIDER, act, case.component)
         if now and not _is_settled(case, kind_of(act)) and not _is_taken_back(act, log[position + 1 :]):
             finding, rule = _decisive(case, now)
-            # What was not shown then is not made a breach by what became known later.
+            # Later information does not turn an action that was merely not shown to be allowed into a breach.
             finding = NOT_SHOWN if finding == AGAINST and _decisive(case, then[done.number])[0] != AGAINST else finding
             yield Due(kind=OBJECTION, component=case.component, act=act, rule=rule, done=done, finding=finding)
 
 
 def _decisive(case: CaseFile, found: Sequence[Objection]) -> tuple[str, Standing | None]:
-    """Return the finding to go by, with its rule. One prohibition makes a breach; of several permissions, each must be ruled out."""
+    """Return the deciding objection and its rule. One prohibition is a breach, but permissions must all be ruled out."""
     duties = own_duties(case)
     ruled = [(held, next((rule for rule in duties if rule.clause == held.clause), None)) for held in found]
 
@@ -155,7 +155,7 @@ def _is_taken_back(act: str, later: list[Done]) -> bool:
 
 
 def _is_moot(case: CaseFile, kind: str) -> bool:
-    """Whether an engineer's letter has no point any more, whatever the policy allows."""
+    """Whether an engineer's letter is no longer useful, even if the policy allows it."""
     state, replied = case.ledger.state, case.ledger.replied
     if state.efforts == "resolved" or state.attribution == "unrelated" or _is_settled(case, kind):
         return True
@@ -167,7 +167,7 @@ def _is_moot(case: CaseFile, kind: str) -> bool:
 def _requests(case: CaseFile, log: list[Done]) -> Iterator[Due]:
     state = _state(case)
     acted = {done.body["act"]: done for done in log if done.kind == "acted" and done.body["party"] == PROVIDER and is_about(done, case)}
-    # A permission may end with its own act.
+    # A permission may end once it is used, so also check the state before the action.
     undone = {
         REFERRAL: state._replace(vendor=False),
         REMOVAL: state._replace(removal="none"),

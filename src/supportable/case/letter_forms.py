@@ -1,4 +1,4 @@
-"""A letter -> text, Markdown, a mail file or JSON. Whatever the letter says stays text in each of them."""
+"""Renders a letter as text, Markdown, an email or JSON. Its content is escaped so that it never becomes markup or a header."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _URL = re.compile(r"https?://[!-;=?-~]+")
 
 
 def as_text(letter: Letter, width: int = WIDTH) -> str:
-    """Return the letter with its subject, in lines of at most `width` columns; an address stays whole."""
+    """Return the letter and its subject, wrapped to `width` columns. URLs are not broken."""
     head = "\n".join(filled(f"Subject: {letter.subject}", width, 0, 2))
     return f"{head}\n\n" + _body(letter, lambda line, item: "\n".join(filled(line, width, 0, 2 * item)))
 
@@ -42,7 +42,7 @@ def as_markdown(letter: Letter) -> str:
 
 
 def as_mail(letter: Letter) -> str:
-    """Return an unsent message. It has no date and no id: the mail program adds them when it sends."""
+    """Return an unsent email. The mail client adds the date and message id."""
     charset = Charset("utf-8")
     charset.header_encoding = charset.body_encoding = QP
     message = MIMENonMultipart("text", "plain")
@@ -56,7 +56,7 @@ def as_mail(letter: Letter) -> str:
 
 
 def _is_plain(text: str) -> bool:
-    """Whether a header can hold a text as it is. A reader would decode what looks like an encoded word, so that is encoded itself."""
+    """Whether text can be put in a header unencoded. Text that looks like an encoded word must itself be encoded."""
     return text.isascii() and "=?" not in text
 
 
@@ -89,7 +89,7 @@ def _letter(letter: Letter) -> dict[str, Any]:
 
 
 class Form(NamedTuple):
-    """A form that a letter is saved in: what it is called, the ending of its file, and its media type."""
+    """An output format for letters: its display name, file extension and media type."""
 
     name: str
     ending: str

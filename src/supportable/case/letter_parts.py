@@ -1,4 +1,4 @@
-"""What a letter is made of, whatever form it is written in."""
+"""The format-independent parts of a letter."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _MAILBOX = re.compile(r"[A-Za-z0-9!#$%&'*+/=^_{|}~-]+(\.[A-Za-z0-9!#$%&'*+/=^_{|
 
 
 class Person(NamedTuple):
-    """Who writes or gets a letter; either part may be ""."""
+    """The sender or recipient of a letter. Either field may be empty."""
 
     name: str = ""
     address: str = ""
@@ -23,7 +23,7 @@ NOBODY = Person()
 
 
 def person_from(text: str) -> Person:
-    """Return the person of `Name <address>`, a name or an address.
+    """Parse `Name <address>`, a name or an address.
 
     >>> person_from('"Lee, Ann" <ann@example.org>')
     Person(name='Lee, Ann', address='ann@example.org')
@@ -46,7 +46,7 @@ class Part(NamedTuple):
 
 
 class Source(NamedTuple):
-    """The document that a letter cites. `quotation` is "" where its words are not at hand, `replaced` a day or ""."""
+    """The document that a letter cites. `quotation` and `replaced` (a date) may be empty."""
 
     title: str
     address: str
@@ -55,7 +55,7 @@ class Source(NamedTuple):
 
 
 class Letter(NamedTuple):
-    """A letter as plain words, every line free of control characters."""
+    """A letter as plain text, without control characters."""
 
     due: Due
     sender: Person
@@ -66,6 +66,6 @@ class Letter(NamedTuple):
 
     @property
     def words(self) -> int:
-        """How many words it has, with its subject and the marks of a list."""
+        """The word count, including the subject and list markers."""
         lines = [f"Subject: {self.subject}", *(f"{'-' * part.is_list} {line}" for part in self.parts for line in part.lines)]
         return len(" ".join(lines).split())

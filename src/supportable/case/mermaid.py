@@ -1,7 +1,6 @@
-"""A rehearsal -> a Mermaid state diagram (`stateDiagram-v2`), for pages and tickets that draw one from text.
+"""Renders a rehearsal as a Mermaid state diagram (`stateDiagram-v2`), with the same stages and arrows as the HTML report.
 
-In: a rehearsal. Out: the stages that can be reached, as in the HTML picture; each arrow carries its number and what happens. Text that
-could end a line or a label of Mermaid never gets into it: names of evidence keep only letters, digits and a few marks.
+All text is reduced to letters, digits and safe punctuation, so that it cannot end a Mermaid line or label.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ _COLOURS = {
 
 
 def plain(text: str) -> str:
-    """Return a text with nothing in it that means something to Mermaid.
+    """Remove all characters that have a meaning in Mermaid.
 
     >>> plain("support provider: refer; `now` %%{init}")
     'support provider - refer now init'
@@ -32,7 +31,7 @@ def plain(text: str) -> str:
 
 
 def identifier(name: str) -> str:
-    """Return the name of a stage as Mermaid takes it.
+    """Return the Mermaid identifier of a stage.
 
     >>> identifier("closed: referred, vendor engaged")
     'stage_closed_referred_vendor_engaged'
@@ -41,13 +40,13 @@ def identifier(name: str) -> str:
 
 
 class Report:
-    """The Mermaid report: of rehearsals alone; width and time zone play no part in it."""
+    """The Mermaid report, for rehearsals only. The width and time zone are ignored."""
 
     def __init__(self, width: int, local: Local) -> None:
         del width, local
 
     def rehearsal(self, one: Rehearsed) -> str:
-        """Return what the policy allows to happen to a deployment, as a state diagram."""
+        """Return the possible outcomes of a case as a state diagram."""
         return "\n".join(_lines(diagram(one.rehearsal), plain(one.deployment.name), one.verdict.issuer)) + "\n"
 
 

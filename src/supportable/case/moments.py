@@ -1,7 +1,6 @@
-"""Days and times as people type them -> ISO dates, and times in UTC; and those back into the local time zone.
+"""Parses typed dates and times, such as `yesterday 14:30` or `2 Dec 2026`, and formats log times for the local time zone.
 
-In: words such as `yesterday 14:30`, `2 Dec 2026` or `2026-12-2`, and the local time now. Out: a date or a UTC time as logs write it. What
-could be two days is refused, with both.
+An ambiguous date is rejected, and the error lists both interpretations.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ _HINT = "use, for example, 2026-11-25, `25 Nov 2026` or `yesterday`, optionally 
 
 
 def day_typed(text: str, today: date, *, ahead: bool = True, expected: str = "date") -> str:
-    """Return the ISO date of a day that somebody typed: a weekday, or a day beyond New Year, lies `ahead`, or else behind.
+    """Parse a date. A weekday, or a date across New Year, is in the future if `ahead` and otherwise in the past.
 
     >>> day_typed("2 Dec 2026", date(2026, 12, 10)), day_typed("tomorrow", date(2026, 12, 10)), day_typed("13.12.2026", date(2026, 12, 10))
     ('2026-12-02', '2026-12-11', '2026-12-13')
@@ -60,7 +59,7 @@ def _by_numbers(text: str, one: int, other: int, year: int) -> str:
 
 
 def moment_typed(text: str, now: datetime) -> str:
-    """Return the UTC time of a moment that somebody typed in the time zone of `now`; a day alone counts from its beginning.
+    """Parse a time in the time zone of `now` and return it in UTC. A date without a time means midnight.
 
     >>> now = datetime(2026, 12, 10, 16, 0, tzinfo=UTC)
     >>> moment_typed("14:30", now), moment_typed("yesterday", now)
@@ -97,6 +96,6 @@ def local_time(at: str) -> str:
 
 
 def _utc(moment: datetime, now: datetime) -> str:
-    # Without a zone of its own the local one of that day, which may have another summer time than today.
+    # A naive time uses the local offset on its own date, which may differ from today's because of daylight saving time.
     aware = moment if moment.tzinfo is not None else moment.replace(tzinfo=UTC) if now.tzinfo is UTC else moment.astimezone()
     return aware.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

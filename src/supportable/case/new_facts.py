@@ -1,7 +1,4 @@
-"""Facts that come to a case later: those given on one line, and which known ones they replace.
-
-In: `FIELD=VALUE`, or a deployment before and after new evidence. Out: a reading, or sentences.
-"""
+"""Builds evidence from `FIELD=VALUE` arguments and named components, and describes the facts that new evidence replaces."""
 
 from __future__ import annotations
 
@@ -24,7 +21,7 @@ from supportable.facts.third_party import component_kinds, component_named, comp
 
 
 def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
-    """Return in words what was known and is no longer so: a slip in new evidence shows here."""
+    """Describe the known facts that new evidence changed, so that mistakes in it are noticed."""
     values = list(_changed(old.facts, new.facts, None))
     for listing, found in new.listings.items():
         before = {item_key(listing, one.name): one.facts for one in old.listing(listing).items}
@@ -37,7 +34,7 @@ def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
 
 
 def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
-    """Read facts that somebody gives as `FIELD=VALUE`, as a deployment file would; a field of a list is said of each of its items."""
+    """Read `FIELD=VALUE` facts as a deployment file would. A field of a list is set on each of its items."""
     tree: dict[str, Any] = {}
     for fact in facts:
         field, _, value = (part.strip() for part in fact.partition("="))
@@ -50,7 +47,7 @@ def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
         *groups, last = field.split(".")
         reduce(lambda inner, group: inner.setdefault(group, {}), groups, tree)[last] = value
     if "release" in tree.get("workload", ()) and isinstance(product := deployment.values.get("workload.product"), str):
-        # `2019` is a release of the product that the case knows.
+        # A bare release such as `2019` belongs to the product that the case already has.
         tree["workload"].setdefault("product", product)
     for listing in tree.keys() & LISTINGS:
         items = [{"name": one.name, **tree[listing]} for one in deployment.listing(listing).items]
@@ -61,7 +58,7 @@ def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
 
 
 def component_given(name: str, kind: str = "", maker: str = "") -> Component:
-    """Return the product or kind of third-party component that somebody names; raise `UsageError` for one of no known kind."""
+    """Resolve a third-party product or kind. Raise `UsageError` if its kind is unknown."""
     found = component_named(name, kind=kind, maker=maker)
     if found is None:
         kinds = ", ".join(known.id for known in component_kinds())
@@ -87,7 +84,7 @@ def with_components(reading: Reading, suspects: Sequence[Component | str]) -> Re
 
 
 def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Component | str]) -> list[str]:
-    """Return the ids of suspected components; raise `UsageError` for one that is no third party's in a case with this vendor."""
+    """Return the ids of suspected components. Raise `UsageError` for one that is not third-party for this vendor."""
     ids = []
     for suspect in suspects:
         found = _among(components_of(deployment, issuer), suspect)
@@ -108,7 +105,7 @@ def _read(deployment: Deployment, tree: Mapping[str, Any]) -> Reading:
     try:
         return read_files({"stated.json": json.dumps({"deployment": deployment.name, **tree}, ensure_ascii=False).encode()})
     except DeploymentFileError as error:
-        # Nobody wrote a file: its lines would mean nothing.
+        # The file is generated, so omit its line numbers from the error.
         raise UsageError(error.problems[0].message, None, error.problems[0].hint) from None
 
 

@@ -1,8 +1,7 @@
-"""The one thing that a case waits for: who is to do or say what, since when, by which day, and the command that records it.
+"""Chooses the next step of a case and the command that records it.
 
-In: what a case has come to, its duties and its answer. Out: `Step`, `None` for a closed case. What somebody asked for comes first, then
-what the policy needs to know, then what it lets the provider do; no step is named that the policy does not allow, and
-each command, once typed, leads on.
+Open requests come first, then information that the policy needs, then actions that it allows the provider. A suggested step is never
+against the policy, and running its command always advances the case.
 """
 
 from __future__ import annotations
@@ -33,7 +32,7 @@ _OWED = ("must", "should", "will-try")
 
 
 class Step(NamedTuple):
-    """What is next: in words, whose turn it is, what to type once it is done, since when the case waits for it, and until which day."""
+    """The next step: the responsible party, a description, the command that records it, and the waiting and due dates."""
 
     party: str
     words: str
@@ -51,7 +50,7 @@ def next_step(
     *,
     others: Sequence[Ledger] = (),
 ) -> Step | None:
-    """Return what a case waits for; `causes` are what its trials point to. `others` are the ledgers of its other components."""
+    """Return the next step, or `None` if the case is closed. `causes` come from its trials, `others` are other components' ledgers."""
     if not ledger.state.is_open:
         return None
     now = [one for one in standings(duties, ledger.state) if one.truth is TRUE and (one.clause.when or one.clause.until)]
@@ -77,7 +76,7 @@ def next_step(
 
 
 def _quoted(text: str) -> str:
-    """Return somebody's words as one word of a shell."""
+    """Quote text as one shell argument."""
     if re.fullmatch(r"[\w.-]+", text):
         return text
     return "'" + text.replace("'", "'\\''") + "'" if re.search(r'["$`!\\]', text) else f'"{text}"'
@@ -97,7 +96,7 @@ def _effort(words: str, name: str = "what was tried") -> Step:
 
 
 def _awaited(ledger: Ledger) -> Step | None:
-    """Return what was asked for or agreed, and is due first."""
+    """Return the open request or agreed deadline that is due first."""
     waiting = [Step(one.party, one.words, f"arrived CASE {one.number}", one.when, one.until) for one in ledger.requests if not one.met]
     waiting += [
         _act(one.party, one.act, ledger.component)._replace(until=one.until)
@@ -119,7 +118,7 @@ def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Standing]) -> 
 
 
 def _owed(now: Sequence[Standing]) -> Step | None:
-    """Return what would count as not met if the case were closed without a solution now; what the customer owes comes first."""
+    """Return a duty that would be unmet if the case closed without a solution now. The customer's duties come first."""
     owed = [one for one in now if one.clause.modality in _OWED and not one.done and one.clause.party in (CUSTOMER, PROVIDER)]
     first = min(owed, key=lambda one: one.clause.party != CUSTOMER, default=None)
     if first is None:
@@ -129,7 +128,7 @@ def _owed(now: Sequence[Standing]) -> Step | None:
 
 
 def _reproduction(ledger: Ledger) -> Step | None:
-    """Return the reproduction without the component that was asked for or is possible now, or what follows from its result."""
+    """Return the pending reproduction without the component, or the step that follows from its result."""
     state, shown, name = ledger.state, ledger.shown, ledger.component.name
     is_untried = shown.get("without", 0) < shown.get("removal", 0) and ledger.component.id != CLUSTER_SERVICE.id
     if state.without == "requested" or (state.removal == "done" and is_untried):
@@ -169,7 +168,7 @@ def _with_vendor(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
 
 
 def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence[Standing]) -> Step | None:
-    """Return what decides whether help is owed; an open question holds up nobody who owes help anyway, or has begun to help."""
+    """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
         return Step(CUSTOMER, "is the issue related to the application?", "record CASE related yes")
     if answer is None or state.removal != "none":
@@ -186,7 +185,7 @@ def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence
 
 
 def _by_trials(ledger: Ledger, causes: Sequence[str]) -> Step | None:
-    """Return what follows from the cause that trials found, until somebody has acted on it."""
+    """Return the step that follows from a cause found by trials, until someone acts on it."""
     tried = max((one.number for one in ledger.attempts), default=0)
     if not causes or ledger.state.attribution == "shown" or ledger.state.removal != "none" or ledger.shown.get("attribution", 0) > tried:
         return None
@@ -213,7 +212,7 @@ def _under_way(ledger: Ledger, duties: Sequence[Duty]) -> Step | None:
 
 
 def _allowed(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
-    """Return what the policy lets the provider ask of the customer by now, or has it do with the maker."""
+    """Return a request to the customer, or joint work with the other vendor, that the policy now allows."""
     state, component = ledger.state, ledger.component
     if state.attribution == "unrelated":
         restore = any(one.clause.act == "restore-component" for one in now) and state.removal == "done"
@@ -233,7 +232,7 @@ def _allowed(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
 
 
 def _referral(state: State, now: Sequence[Standing]) -> Step | None:
-    """Return a referral that is in force. One that is allowed from the start is named once something speaks for it."""
+    """Return a referral that is in effect. One that is allowed from the start is suggested only once there is a reason for it."""
     has_reason = state.efforts == "failed" or state.reproduction == "not-reproduced" or state.basis
     for one in now:
         clause, component = one.clause, one.component
@@ -249,7 +248,7 @@ def _referral(state: State, now: Sequence[Standing]) -> Step | None:
 
 
 def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
-    """Return the next step of looking for the cause; a suspicion is asked for only where a clause makes something of it."""
+    """Return the next troubleshooting step. A suspected cause is asked for only if a clause depends on it."""
     state, component = ledger.state, ledger.component
     if state.reproduction == "undecided":
         words = "run more trials in the lab: the result is not conclusive yet"

@@ -1,8 +1,7 @@
-"""What the outcome of a deployment means for the parties of a case, and what a policy of before leaves unsaid: as duties, like any others.
+"""Derives duties from the support status of a deployment, and fills gaps in older policies.
 
-In: a verdict, the answer of its issuer where there is one, and the duties that the clauses give. Out: all duties of the case. A grade that
-the issuer gives a meaning (`means` of its tier) has that one; for the others, and for policies that cases were opened under before, the
-level has the meaning given here. It rests on the clause that decides, so that its words stand beside it.
+A tier with `means` defines its own duties. Other tiers, including those in the stored policies of older cases, use the defaults for their
+level. A derived duty cites the clause that determines the status.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ MEANS = {
     LIMITED: (Meaning(PROVIDER, "will-try", HELP, _RELATED),),
     NOT_SUPPORTED: (Meaning(PROVIDER, "may", "refuse-help"), Meaning("customer", "may", "change-deployment")),
 }
-"""What a level means where the issuer does not say it: support is help; limited support an effort; without support nobody owes help."""
+"""The default duties by level: full support means help, limited support an attempt to help, and no support no obligation."""
 
 
 def status_of(verdict: Verdict, answer: Mapping[str, Any] | None) -> str:
@@ -41,10 +40,10 @@ def status_of(verdict: Verdict, answer: Mapping[str, Any] | None) -> str:
 def with_outcome(
     duties: Sequence[Duty], verdict: Verdict, answer: Mapping[str, Any] | None, component: Component = CLUSTER_SERVICE
 ) -> tuple[Duty, ...]:
-    """Return the duties of the clauses with those that follow from the outcome.
+    """Add the duties implied by the support status to those of the clauses.
 
-    Where nobody owes help any more, no clause that promises it is in force. While the answer is open, help may be owed. Where the
-    vendor's documents only say nothing of a third party's part, it owes what it would owe for its own product without it.
+    If help may be refused, promises of help are dropped. If more information is needed, help may be owed. If the vendor's documents merely
+    do not cover a third-party component, the vendor owes what it would owe without that component.
     """
     status = (answer or {}).get("without_third_parties") or status_of(verdict, answer)
     every = (*duties, *_unsaid(duties))
@@ -62,9 +61,10 @@ def with_outcome(
 
 
 def _says(duty: Duty, means: Meaning, status: str) -> bool:
-    """Whether a clause speaks in the place of a meaning: one that only perhaps applies does not, nor does a permission for a duty.
+    """Whether a clause makes a default duty redundant.
 
-    Nor does a promise for later take away the help that a supported deployment is owed from the start.
+    It does not if it only might apply, or if it is a permission where the default is an obligation. A conditional promise does not replace
+    the help that a supported deployment is owed from the start.
     """
     clause = duty.clause
     same = (clause.party, clause.act, clause.modality == "may") == (means.party, means.act, means.modality == "may")
@@ -72,7 +72,7 @@ def _says(duty: Duty, means: Meaning, status: str) -> bool:
 
 
 def _decisive(verdict: Verdict, answer: Mapping[str, Any] | None, status: str) -> Finding | None:
-    """Return the finding that the outcome rests on: the worst that fails, or one that holds, of the life cycle if there is one."""
+    """Return the finding that determines the status: the worst failure, or else a met requirement, preferably about the life cycle."""
     judged = [one for one in verdict.findings if one.clause.kind == "requirement"]
     if status in (SUPPORTED, OPEN):
         met = [one for one in judged if one.outcome == "true"]
@@ -88,12 +88,12 @@ def _as_duty(finding: Finding, means: Meaning) -> Clause:
         kind="duty", requires=None, caps=None, party=means.party, modality=means.modality, act=means.act, when=means.when, until=()
     )
     if finding.outcome == "true":
-        # The words of one requirement that is met promise no help: they are not quoted as if they did.
+        # A met requirement does not promise help, so do not quote it as if it did.
         citation = clause.citation._replace(words="[one of the requirements that are met]")
         return clause._replace(says='must help because it supports the deployment (our reading of "supported")', citation=citation)
     if means.act == HELP:
         return clause._replace(says="helps within the limits of this support level")
-    # The rule's own sentence states what is required: the opposite of the reason.
+    # The rule's own sentence states the requirement. The reason for refusing is the failure to meet it.
     return clause._replace(says=matter_of(finding.clause, finding.pack, finding.explainer.deployment))
 
 
@@ -101,7 +101,7 @@ _GOES_ON = "continues troubleshooting after the removal that it requested (our r
 
 
 def _unsaid(duties: Sequence[Duty]) -> tuple[Duty, ...]:
-    """Return what follows from a policy that says until when it helps, and what it asks a removal for, without saying what comes then."""
+    """Return the duties implied by a policy that ends help, or requests a removal, without saying what happens next."""
     own = [one for one in duties if one.clause.party == PROVIDER and one.applies is not FALSE]
     made = []
     ending = next((one for one in own if one.clause.act == HELP and "incompatibility-believed" in one.clause.until), None)

@@ -1,7 +1,6 @@
-"""A redacted case -> the members of a packet: a page, the same as JSON, a TSANet collaboration request, and a manifest.
+"""Renders the files of a packet: an HTML page, the same data as JSON, a TSANet collaboration request and a manifest.
 
-In: what `packets` hands over. Out: names with bytes; the same case gives the same bytes on every machine: times are UTC, numbers have six
-digits. What the policy holds against anybody is not in it: that is no business of another vendor.
+The output is identical on every machine: times are UTC and floats have six significant digits. Compliance results are never included.
 """
 
 from __future__ import annotations
@@ -48,7 +47,7 @@ SUMMARY_MOST, DESCRIPTION_MOST = 500, 5000
 
 
 def members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, bytes]]:
-    """Yield the members of a packet, the manifest of the others last; `events` are those that concern the recipient."""
+    """Yield the files of a packet, with the manifest last. `events` are those that concern the recipient."""
     shown = in_order(events)
     made = [
         ("packet.html", render(packet, shown)),
@@ -74,7 +73,7 @@ def _receipt(packet: Packet) -> dict[str, Any]:
 
 
 def utc(at: str) -> str:
-    """Return a time of a log in words, in UTC wherever it is read.
+    """Format a log time in UTC.
 
     >>> utc("2026-11-25T15:46:00Z")
     '2026-11-25 15:46 UTC'
@@ -152,13 +151,13 @@ def _findings(verdict: Verdict) -> list[dict[str, Any]]:
 
 
 _NOT_IN_PACKETS = ("digest", "supposed", "missing", "vouched", "without")
-"""What a case keeps of an environment for its own house."""
+"""Internal fields of an environment that are not sent."""
 _OURS = ("deployment", "read", "unread", "when", "answer", "person", "owner", "priority", "ticket", "files", "other_packs")
-"""What an event says of the sender's own house, or of files that the recipient does not have."""
+"""Event fields that are internal to the sender, or that refer to files which the recipient does not have."""
 
 
 def _body(event: Event) -> dict[str, Any]:
-    """Return what an event says, without digests of what the recipient does not have."""
+    """Return the body of an event without its internal fields."""
     body = {name: value for name, value in event.body.items() if name not in _OURS}
     if "environment" in body:
         body["environment"] = {name: value for name, value in body["environment"].items() if name not in _NOT_IN_PACKETS}
@@ -188,7 +187,7 @@ def _trial(environment: Any, decision: Any, packet: Packet) -> dict[str, Any]:
 
 
 def _rounded(value: Any) -> Any:
-    """Return plain values with six digits, which are the same on every machine."""
+    """Round floats to six significant digits, so that they are identical on every machine."""
     if isinstance(value, float):
         return float(f"{value:.6g}")
     if isinstance(value, dict):
@@ -197,7 +196,7 @@ def _rounded(value: Any) -> Any:
 
 
 def reads(deployment: Deployment) -> Iterator[Read]:
-    """Yield every fact of a deployment that somebody looked for, and the completeness of every list."""
+    """Yield every recorded fact of a deployment, and the completeness of each list."""
     for name, fact in sorted(deployment.facts.items()):
         yield Read(name, None, fact)
     for listing, found in sorted(deployment.listings.items()):
@@ -224,7 +223,7 @@ def _fact(read: Read) -> dict[str, Any]:
 
 
 def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
-    """Return the fields of a TSANet Connect collaboration request; what the case does not know is empty, for the sender to fill."""
+    """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
     kept, replied = last_judged(case.log).get("answer"), case.ledger.replied
     level = kept["status"].replace("-", " ").upper() if kept else answer(case.verdict)
@@ -256,7 +255,7 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
 
 
 _PRIORITY = {"urgent": "HIGH", "high": "HIGH", "low": "LOW"}
-"""The priorities of TSANet Connect; `normal` is also what a case has when nobody chose."""
+"""Maps case priorities to TSANet Connect. `normal` is omitted, because it is also the default when none was chosen."""
 
 
 def _referred(one: Referral) -> str:
@@ -270,7 +269,7 @@ def _to_fill(packet: Packet) -> list[str]:
 
 
 def cut(text: str, most: int) -> str:
-    """Return a text of at most so many UTF-16 units, which is what services count; a cut one ends with three dots.
+    """Truncate text to `most` UTF-16 code units, which is how services count length, ending it with three dots.
 
     >>> cut("abcdef", 5), cut("abcde", 5)
     ('ab...', 'abcde')
@@ -288,7 +287,7 @@ def _units(text: str) -> int:
 
 
 class _Page(Report):
-    """The page of a packet, dressed as the other pages of a case."""
+    """The packet page, in the style of the other case pages."""
 
     def packet(self, packet: Packet, events: Sequence[Event]) -> str:
         case = packet.case
@@ -324,7 +323,7 @@ def _recipient(packet: Packet) -> str:
 
 
 def _efforts(events: Sequence[Event]) -> list[Mapping[str, Any]]:
-    """Return each effort as it was recorded last, in the order in which they were begun."""
+    """Return the latest entry of each effort, in the order in which the efforts started."""
     found: dict[str, Mapping[str, Any]] = {}
     for event in events:
         if event.kind == "recorded" and event.body["what"] == "effort":
@@ -338,7 +337,7 @@ def render(packet: Packet, events: Sequence[Event]) -> str:
 
 
 def describe(packet: Packet, output: str, names: Mapping[str, int], form: str) -> str:
-    """Return what went into a packet and what did not, as text or JSON, for its sender."""
+    """Summarise for the sender, as text or JSON, what a packet omits and replaces."""
     left_out = sum(packet.left_out.values())
     if form == "json":
         parts = {"events": packet.events_left_out, "facts": left_out, "fields": dict(packet.left_out)}

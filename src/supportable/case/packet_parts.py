@@ -1,4 +1,4 @@
-"""What a hand-over packet is made of."""
+"""The data types of a hand-over packet."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from supportable.case.state import Done
 
 
 class Referral(NamedTuple):
-    """An act that refers the customer, and the clauses that were in force for it; without any, those that the record leaves open."""
+    """A recorded referral, with the clauses that were in effect for it or, failing that, may have been."""
 
     done: Done
     clauses: tuple[Standing, ...]
 
 
 class Packet(NamedTuple):
-    """What one recipient gets, and the names that stay behind.
+    """The content for one recipient, and the pseudonym mapping that stays with the sender.
 
-    `case` is the redacted case, `kept_as` its id in the store; `possible` the clauses by which it could be referred to the recipient;
-    `events_left_out` counts what concerned other parties only.
+    `case` is redacted, and `kept_as` is its id in the store. `possible` has the clauses that could refer it to the recipient.
+    `events_left_out` counts the omitted events.
     """
 
     case: CaseFile

@@ -1,7 +1,4 @@
-"""A case -> a packet for one recipient: redacted, judged again, and refused where anything came out differently.
-
-In: a case in a store and who is to get it. Out: the members of the packet, and the names that stay with the sender.
-"""
+"""Builds a packet for one recipient. The redacted case is checked again, and rejected if any result differs."""
 
 from __future__ import annotations
 
@@ -33,14 +30,14 @@ RECIPIENTS = tuple(party for party in PARTIES if party != "support-provider")
 
 
 def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, cache: Path | None) -> Packet:
-    """Return the packet of a case; raise `CaseError` where the redacted case would not come to the same."""
+    """Build the packet of a case. Raise `CaseError` if redaction would change its verdict, duties or state."""
     policy = policy_of(store, case, cache)
     if case.component.party != recipient:
         case = next((case.about(component) for component in case.components if component.party == recipient), case)
     rules = _rules(case, policy)
     others = {one.name: kept_deployment(store, one.digest) for one in case.ledger.environments.values()}
     texts = [text for event in case.log for text in texts_of(event.body)]
-    # Machines that later evidence has replaced are still named in what people typed.
+    # Free text may still name machines that later evidence has replaced.
     judged = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
     every = (case.deployment, *others.values(), *(kept_deployment(store, digest) for digest in judged if len(judged) > 1))
     redaction = Redaction(() if keep_names else names_of(every, texts, recipient, rules), rules)
@@ -78,7 +75,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
             redaction.different("environment", name): redact_deployment(one, redaction, kept, sides) for name, one in others.items()
         },
     )
-    # Imported here because only who makes a packet needs the templates of its page.
+    # Imported late, because only building a packet needs the page templates.
     from supportable.case import packet_files
 
     return made._replace(members=tuple(packet_files.members(made, shown)))
@@ -88,7 +85,7 @@ _HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 
 def _rules(case: CaseFile, policy: Policy) -> Rules:
-    """Return the clauses whose facts a packet keeps: those of the case's vendor, and the duties of the component's maker."""
+    """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
     own = [(clause, one.pack.matrices) for one in for_topics(policy.compiled, case.deployment) for clause in one.pack.clauses]
     makers = [one.pack for one in policy.others if one.pack.issuer == case.component.issuer]
     return [*own, *((clause, pack.matrices) for pack in makers for clause in pack.clauses if clause.party == case.component.party)]
@@ -103,12 +100,12 @@ def _only_about(event: Event, component: Component) -> Event:
 
 
 def _is_about(event: Event, component: Component, recipient: str) -> bool:
-    """Whether an event is not about another maker's component; the customer gets all of them."""
+    """Whether an event concerns this component or the whole case. The customer gets the events of all components."""
     return recipient == "customer" or is_about(event.kind, event.body, component)
 
 
 def same_findings(one: Verdict, other: Verdict) -> bool:
-    """Whether two verdicts have the same level, ends and label, and the same outcome of every clause."""
+    """Whether two verdicts have the same level, bounds and label, and the same outcome for every clause."""
     ends = [(each.level, each.worst, each.best, each.label, each.applies) for each in (one, other)]
     codes = [[(finding.clause.id, finding.code) for finding in each.findings] for each in (one, other)]
     return ends[0] == ends[1] and codes[0] == codes[1]
@@ -124,7 +121,7 @@ def _unworded(duties: Sequence[Duty]) -> list[Duty]:
 
 
 def _same_verdict(case: CaseFile, redaction: Redaction, kept: frozenset[str], sides: frozenset[str], policy: Policy) -> Redacted:
-    """Return the redacted deployment, without the contracts of others where no clause minds; refuse one that is judged differently."""
+    """Redact the deployment, omitting other parties' contracts if no clause depends on them. Raise if the verdict changes."""
     for parties in (sides, None):
         redacted = redact_deployment(case.deployment, redaction, kept, parties)
         if same_findings(case.verdict, _judged(redacted, policy)):
@@ -133,7 +130,7 @@ def _same_verdict(case: CaseFile, redaction: Redaction, kept: frozenset[str], si
 
 
 def _concerns(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> bool:
-    """Whether an event is the business of these sides; what was tried is everybody's."""
+    """Whether an event concerns these parties. Efforts and trials concern everyone."""
     if kind in ("corrected", "removed") or body.get("what") in ("owner", "priority", "ticket"):
         return False
     if kind in ("acted", "answered", "asked"):
@@ -146,7 +143,7 @@ def _concerns(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> b
 
 
 def refers(act: str, recipient: str) -> bool:
-    """Whether an act sends the customer to the recipient; to the customer it matters wherever it is sent."""
+    """Whether an action refers the customer to the recipient. For the customer, any referral counts."""
     return act.startswith("refer-to-") if recipient == "customer" else act in (f"refer-to-{recipient}", f"contact-{recipient}")
 
 
@@ -173,7 +170,7 @@ def _possible(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[S
 
 
 def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> None:
-    """Write the packet, and the names that stay with the sender to a file of their own: both or none."""
+    """Write the packet and the optional pseudonym mapping: both files or neither."""
     files = [(output, archive(made.members))]
     if mapping is not None:
         names = [one._asdict() for one in made.renamed]
@@ -183,7 +180,7 @@ def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> Non
 
 
 def describe(made: Packet, output: str, form: str) -> str:
-    """Return what went into a packet and what did not, for its sender."""
+    """Summarise for the sender what a packet omits and replaces."""
     from supportable.case import packet_files
 
     return packet_files.describe(made, output, Counter(kind for kind, _ in {(one.kind, one.pseudonym) for one in made.renamed}), form)

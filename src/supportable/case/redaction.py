@@ -1,8 +1,7 @@
-"""A deployment and what people typed, without secrets and names, and without the facts that no clause reads.
+"""Removes secrets, names and unused facts from deployments and events, without changing the outcome of any clause.
 
-In: deployments, texts, and what the policy reads. Out: the same with stable pseudonyms (`node-1`), such that every clause comes out as
-before. What one would get wrong: a replacement must be one-to-one for each field, because a clause may compare the values of two
-nodes (`same: nodes.domain`), and must keep a value that a clause names, because a clause may compare with it.
+Names become stable pseudonyms (`node-1`). The replacement must be one-to-one for each field, because a clause may compare the values of two
+nodes (`same: nodes.domain`). It must also preserve any value that a clause compares against.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ NAMING = {"cluster.name": "cluster", "nodes.domain": "domain", "nodes.ad_site": 
 
 
 class Renamed(NamedTuple):
-    """One name and what stands for it; a domain, its labels and a machine's full name may share one pseudonym."""
+    """A name and its pseudonym. A domain and its labels share one pseudonym."""
 
     kind: str
     name: str
@@ -38,7 +37,7 @@ class Renamed(NamedTuple):
 
 
 class Redacted(NamedTuple):
-    """A deployment for somebody else, and how many facts of which fields were left out of it."""
+    """A redacted deployment, and the number of omitted facts by field."""
 
     deployment: Deployment
     left_out: Mapping[str, int]
@@ -51,15 +50,15 @@ _SECRETS = (
     re.compile(r"\beyJ[\w-]+\.[\w-]+(?:\.[\w-]*)?|\bAKIA[0-9A-Z]{12,}\b"),
     re.compile(rf"(?i)(?<![\w-])--?{_WORDS}\s+(?:\"[^\"\n]*\"|'[^'\n]*'|\S+)"),
     re.compile(r"(?i)\b(?:password|passwd|passphrase|pwd)\s+\S*\d\S*"),
-    # The whole word first, then what follows it: a word of 60,000 letters must not cost its square.
+    # Match the whole word before what follows it, to avoid quadratic time on very long words.
     re.compile(
         rf"(?i)(?<![\w-])(?=[\w-]*{_WORDS})(?:[\w-]*(?:api|access|private)[ .](?=key))?[\w-]++[\"'`]?"
         r"\s*(?:[=:]+>?|\s(?:is|was)\s)\s*(?:\"[^\"\n]*\"|'[^'\n]*'|`[^`\n]*`|\S+)"
     ),
 )
-# A log has blacked out `secret@host` of `https://user:secret@host/` as a mail address already.
+# The log has already redacted `secret@host` in `https://user:secret@host/` as an email address.
 _IN_ADDRESS = re.compile(r"(?<=://)(?:[^/\s@:]+:\[mail address\]|[^/\s@]+@)")
-# Also an address without a dot in its domain: `operator@exn1` names a person as well.
+# Also matches a domain without a dot: `operator@exn1` identifies a person too.
 _LOCAL = r"[\w.+%'!#$&*?^{|}~-]"
 _ACCOUNT = re.compile(rf"""(?:"[^"\n]+"|(?<!{_LOCAL}){_LOCAL}+)@[\w-]+(?:\.[\w-]+)*(?:{_LOCAL}*@[\w-]+(?:\.[\w-]+)*)*""")
 _DISPLAYED = re.compile(r"""(?:"[^"\n]*"|(?<!\w)[A-Z]\w*(?:[ ][A-Z][\w.]*){0,3})[ ]<\[mail[ ]address\]>""")
@@ -69,7 +68,7 @@ _DISAGREEING = re.compile(r"`([^`]*)` in ")
 
 
 def without_secrets(text: str) -> str:
-    """Return a text without what looks like a secret or an account.
+    """Redact anything that looks like a secret or an account.
 
     >>> without_secrets("ask ann@contoso.example, the password is Sommer12 now")
     'ask [mail address], the [secret] now'
@@ -81,9 +80,9 @@ def without_secrets(text: str) -> str:
 
 
 def names_of(deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules) -> tuple[Renamed, ...]:
-    """Return a pseudonym for every name of these deployments, and for the domains and addresses that stand in the texts.
+    """Assign pseudonyms to the names in deployments, and to the domains and addresses in texts.
 
-    A contract with the recipient keeps its name. A value that a clause names stands in the published policy; it is kept.
+    Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
     """
     literals = literals_of(rules)
     every = list(texts)
@@ -107,7 +106,7 @@ def names_of(deployments: Sequence[Deployment], texts: Iterable[str], recipient:
 
 
 def _with_pseudonyms(found: list[tuple[str, str, str]]) -> tuple[Renamed, ...]:
-    """Number the groups of each kind, leaving out pseudonyms that are somebody's name."""
+    """Number the groups of each kind, skipping pseudonyms that collide with a real name."""
     taken = {name.casefold() for _, name, _ in found}
     pseudonyms: dict[tuple[str, str], str] = {}
     numbers: Counter[str] = Counter()
@@ -122,7 +121,7 @@ def _with_pseudonyms(found: list[tuple[str, str, str]]) -> tuple[Renamed, ...]:
 
 
 def host_of(name: str) -> str:
-    """Return the host name of a machine; an address is one whole.
+    """Return the host part of a machine name. An IP address is returned whole.
 
     >>> host_of("exn1.contoso.local"), host_of("10.0.0.7")
     ('exn1', '10.0.0.7')
@@ -131,7 +130,7 @@ def host_of(name: str) -> str:
 
 
 def _named(deployment: Deployment, recipient: str) -> Iterator[tuple[str, str, str]]:
-    """Yield each name of a deployment: its kind, the name, and what makes several names the same thing."""
+    """Yield each name in a deployment with its kind, and a key that groups names for the same thing."""
     slug = re.sub(r"[^a-z0-9]+", "-", deployment.name.lower()).strip("-")
     yield "deployment", deployment.name, deployment.name.casefold()
     yield "deployment", slug, deployment.name.casefold()
@@ -165,7 +164,7 @@ def _values_told(fact: Fact) -> Iterable[str]:
 
 
 def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
-    """Yield what follows a host name and a dot, unless it is the ending of a file name."""
+    """Yield the domains that follow host names in texts, ignoring file extensions."""
     pattern = _whole_words([host for host in hosts if _told(host)], r"((?:\.[^\W_][\w-]*)+)")
     for text in texts if pattern is not None else ():
         assert pattern is not None
@@ -178,12 +177,12 @@ def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
 
 
 def _told(name: str) -> bool:
-    """Whether a name is long enough to be looked for in texts: `a` and `1` stand there for other things."""
+    """Whether a name is long enough to search for in text. Names such as `a` and `1` would match unrelated words."""
     return len(name) > 1 and not (name.isdigit() and len(name) < 3)
 
 
 def _whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | None:
-    """Return a pattern with one group a name, each matched where no letter or digit touches it; longest first as given."""
+    """Return a pattern with one group per name, tried in order. A name matches only if no letter or digit is next to it."""
     if not names:
         return None
     behind = after or r"(?![^\W_])"
@@ -212,7 +211,7 @@ def fields_kept(rules: Rules, components: Iterable[str]) -> frozenset[str]:
 
 
 class Redaction:
-    """Replaces names and secrets, each always by the same; what must stay different stays different."""
+    """Replaces names and secrets consistently, and keeps distinct values distinct."""
 
     def __init__(self, renamed: Sequence[Renamed], rules: Rules) -> None:
         self.renamed = tuple(renamed)
@@ -226,7 +225,7 @@ class Redaction:
         self._taken: dict[str, set[str]] = {}
 
     def text(self, text: str) -> str:
-        """Return a text without secrets and names; the name of a field is none."""
+        """Redact secrets and names in text. Field names are not changed."""
         if text in FIELDS or text in LISTINGS:
             return text
         if text not in self._texts:
@@ -238,14 +237,14 @@ class Redaction:
         return self._pseudonyms[(found.lastindex or 1) - 1]
 
     def value(self, field: str, value: Value) -> Value:
-        """Return what stands for the value of a field: equal for equal values, another for others, and a clause's own word as it is."""
+        """Redact a field value one-to-one. A value that a clause mentions is not changed."""
         if not isinstance(value, str) or FIELDS[field].kind != "text" or value in self._literals.get(field, ()):
             return value
         exact = self._exact.get((NAMING.get(field, ""), value.casefold()))
         return self.different(field, value, exact or self.text(value))
 
     def different(self, kind: str, original: str, replaced: str | None = None) -> str:
-        """Return the replaced text, with a number behind it where another original of this kind would read the same."""
+        """Return the redacted text, with a numeric suffix if another original of this kind has the same replacement."""
         made = self._made.setdefault(kind, {})
         if original not in made:
             taken = self._taken.setdefault(kind, {str(one) for one in self._literals.get(kind, ())})
@@ -258,7 +257,7 @@ class Redaction:
         return made[original]
 
     def item(self, listing: str, name: str) -> str:
-        """Return what stands for the name of an item."""
+        """Return the pseudonym of a list item."""
         key = host_of(name) if listing == "nodes" else name
         return self.different(listing, name, self._exact.get((listing.removesuffix("s"), key.casefold())))
 
@@ -267,7 +266,7 @@ class Redaction:
         return Source(self.text(source.file), source.line, None if source.place is None else self.text(source.place))
 
     def fact(self, field: str, fact: Fact) -> Fact:
-        """Return a fact that every clause reads as it reads this one."""
+        """Redact a fact without changing how any clause evaluates it."""
         sources = tuple(dict.fromkeys(map(self.source, fact.sources)))
         match fact:
             case Known(value):
@@ -280,9 +279,9 @@ class Redaction:
 def redact_deployment(
     deployment: Deployment, redaction: Redaction, kept: frozenset[str], parties: frozenset[str] | None = None
 ) -> Redacted:
-    """Return a deployment with only the fields `kept`, and everything in it replaced.
+    """Return a redacted deployment with only the fields in `kept`.
 
-    With `parties`, contracts with others are left out too, and the list of contracts says that it is not complete.
+    With `parties`, contracts with other parties are omitted too, and the list of contracts is marked incomplete.
     """
     left_out: Counter[str] = Counter(one.field for one in deployment.unattributed)
     left_out.update(name for name in deployment.facts if name not in kept)
@@ -324,11 +323,11 @@ _WORDS_OF_A_LOG = frozenset(
         "role level digest issuer documents packs verdict as_of known",
     )
 )
-"""What a log says in words of its own; everything else in it may have been typed by people."""
+"""The event fields whose values the program generates. All others may contain typed text."""
 
 
 def redact_event(event: Event, redaction: Redaction, acts: frozenset[str]) -> Event:
-    """Return an event for somebody else: words of the log stay, texts are redacted. Its digest remains that of the original."""
+    """Redact the typed text of an event. Its digest remains that of the original."""
     body = {name: _plain(name, value, redaction, acts) for name, value in event.body.items() if name != "vouched_by"}
     return event._replace(case=redaction.text(event.case), body=body)
 
@@ -353,7 +352,7 @@ def _plain(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) ->
 
 
 def texts_of(value: Any) -> Iterator[str]:
-    """Yield every text in plain values, to look for names in."""
+    """Yield every string in a JSON value."""
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping):

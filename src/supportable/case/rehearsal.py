@@ -1,9 +1,7 @@
-"""Every course that the policy allows for a deployment, before anything breaks: what can happen, after what, and how it can end.
+"""Explores every sequence of steps that a policy allows in a case, to find possible requests, outcomes and gaps.
 
-In: the duties of a deployment. Out: the explored states with the moves between them, the shortest course to anything one asks about,
-and states in which no party's text has anybody answer for the issue. A support provider and the vendors move only as the policy allows;
-the customer moves as it likes; efforts, trials and findings come out either way. The states are those of `rules.State`, reached
-by the very functions that a case uses, so that what is shown here holds for cases.
+The provider and the vendors act only as the policy allows. The customer may take any action, and efforts and trials may have any result.
+States are `rules.State` values, reached with the same functions that real cases use, so the results also hold for real cases.
 """
 
 from __future__ import annotations
@@ -25,9 +23,9 @@ _TROUBLESHOOT = "help-troubleshoot"
 
 
 class Move(NamedTuple):
-    """One thing that can happen: by whom, what in words, and the clause that allows or asks for it, if one does.
+    """One possible step: the party, a description, and the clause that allows or requires it, if any.
 
-    `kind` is `act`, or what is recorded: effort, related, attribution, trial, known-issue, vendor, change, close.
+    `kind` is `act`, or the kind of record: effort, related, attribution, trial, known-issue, vendor, change or close.
     """
 
     kind: str
@@ -45,7 +43,7 @@ class Transition(NamedTuple):
 
 
 class Exploration(NamedTuple):
-    """All states that can be reached: for each the steps out of it, and the step before on a shortest course to it."""
+    """All reachable states, with the transitions out of each and its predecessor on a shortest path."""
 
     start: State
     steps: dict[State, tuple[Transition, ...]]
@@ -53,7 +51,7 @@ class Exploration(NamedTuple):
     component: Component = CLUSTER_SERVICE
 
     def course(self, state: State) -> tuple[Transition, ...]:
-        """Return a shortest course from the start to a state."""
+        """Return a shortest path from the start to a state."""
         found: list[Transition] = []
         while state in self.before:
             earlier, move = self.before[state]
@@ -62,12 +60,12 @@ class Exploration(NamedTuple):
         return tuple(reversed(found))
 
     def first(self, wanted: Callable[[State], bool]) -> State | None:
-        """Return the nearest state of a kind, `None` when there is none. States stand in the order in which they were reached."""
+        """Return the nearest matching state, or `None`. States are in breadth-first order."""
         return next((state for state in self.steps if wanted(state)), None)
 
 
 def explore(duties: Sequence[Duty], start: State | None = None) -> Exploration:
-    """Return every state that can be reached from `start` (a new case, the issue being related to the workload)."""
+    """Return every state reachable from `start`, by default a new case whose issue is related to the application."""
     first = start or State(related="yes")
     component = _component_of(duties)
     duties = [one for one in duties if one.applies is not FALSE]
@@ -104,7 +102,7 @@ def _acts(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     component = _component_of(duties)
     for one in standings(duties, state):
         clause = one.clause
-        # What a party goes on doing changes nothing by itself.
+        # Ongoing actions do not change the state.
         if one.truth is TRUE and clause.modality in _DOABLE and (clause.when or clause.until) and clause.act not in ONGOING:
             yield from _act(state, clause.party, clause.act, clause, component)
     for act in (act_for("remove-component", component), "decline-removal"):
@@ -116,7 +114,7 @@ def _acts(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
 
 def _act(state: State, party: str, act: str, clause: Clause | None, component: Component) -> Iterator[Transition]:
     after = after_act(state, party, act)
-    # A reproduction is asked for once.
+    # A reproduction is requested only once.
     if after != state and state.without in ("none", after.without):
         yield Transition(Move(kind="act", party=party, what=act, words=act_words(act, component), clause=clause), after)
 
@@ -143,7 +141,7 @@ def _findings(state: State, component: Component) -> Iterator[Transition]:
 
 
 def _asked_about(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
-    """Yield the findings that only some policies ask about; for the others they would only multiply the states."""
+    """Yield the findings that only some policies depend on. For other policies they would only multiply the states."""
     conditions = {name for one in duties for name in (*one.clause.when, *one.clause.until)}
     if "known-issue" in conditions and not state.known_issue:
         move = Move(kind="known-issue", party="support-provider", what="yes", words="the issue is recognised as a known issue")
@@ -163,7 +161,7 @@ _ATTRIBUTED = {
 
 
 def _attributions(state: State) -> tuple[str, ...]:
-    # A finding grows firmer; that it can be taken back as well adds courses and no new end.
+    # Findings only become firmer here. Allowing retractions would add paths but no new outcomes.
     return {"unknown": ("suspected", "shown", "unrelated"), "suspected": ("shown", "unrelated")}.get(state.attribution, ())
 
 
@@ -171,7 +169,7 @@ def _ends(state: State) -> Iterator[Transition]:
     if state.efforts == "resolved" or state.removal == "done":
         words = "the case is closed as resolved"
         yield Transition(Move(kind="close", party=_ANYONE, what="resolved", words=words), state._replace(is_open=False, end="resolved"))
-    # Whoever has removed the component has no use for its vendor.
+    # A customer who has removed the component does not need its vendor.
     if state.removal != "done" and any(act.startswith("refer-to-") for _, act in state.done):
         words = "the case is closed as referred"
         yield Transition(
@@ -184,13 +182,13 @@ def _ends(state: State) -> Iterator[Transition]:
 
 
 def can_go_on(state: State, duties: Sequence[Duty]) -> bool:
-    """Return whether somebody has something to do in an open case other than the customer giving up."""
+    """Whether an open case can advance other than by the customer withdrawing it."""
     ongoing = (one for one in standings(duties, state) if one.truth is TRUE and one.clause.act in ONGOING)
     return any(True for _ in ongoing) or any(step.after.end != "withdrawn" for step in moves(state, duties))
 
 
 def ends_in_order(component: Component) -> tuple[str, ...]:
-    """Return how a case can end, best first for a customer who wants to keep the deployment."""
+    """Return the possible outcomes, best first for a customer who wants to keep the deployment."""
     return (
         f"resolved, the {component.noun} kept",
         f"resolved, after the {component.noun} was removed",
@@ -204,7 +202,7 @@ END_ORDER = ends_in_order(CLUSTER_SERVICE)
 
 
 def end_rank(state: State) -> int:
-    """Return the place of a closed state in the order of ends."""
+    """Return the index of a closed state in the order of outcomes."""
     if state.end == "resolved":
         return 1 if state.removal == "done" else 0
     if state.end == "referred":
@@ -213,12 +211,12 @@ def end_rank(state: State) -> int:
 
 
 def end_of(state: State, component: Component = CLUSTER_SERVICE) -> str:
-    """Return which end a closed state is."""
+    """Return the outcome of a closed state."""
     return ends_in_order(component)[end_rank(state)]
 
 
 class Asked(NamedTuple):
-    """Whether something can be asked of the customer: the shortest allowed course to it, and the clause; `course` is `None` when never."""
+    """A request that may be made of the customer, with its clause and the shortest path to it (`None` if it is unreachable)."""
 
     act: str
     course: tuple[Transition, ...] | None
@@ -226,11 +224,11 @@ class Asked(NamedTuple):
 
 
 class Gap(NamedTuple):
-    """A state in which nobody's text has anybody answer for the issue, a shortest course to it, and the clauses that leave it so.
+    """A state in which no party is responsible, with a shortest path to it and the relevant clauses.
 
-    `kind` is `no one troubleshoots` (no party must, should or will try to), `no primary liaison` (another vendor is involved, and no text
-    makes anyone the liaison), `silent vendor` (the customer is sent to a party of which no text is known) or `circle` (the texts of two
-    parties send the customer to each other).
+    `kind` is `no one troubleshoots` (no party must, should or will try to), `no primary liaison` (another vendor is involved, and no policy
+    names a liaison), `silent vendor` (the customer is referred to a party with no known policy) or `circle` (two policies refer the
+    customer to each other).
     """
 
     kind: str
@@ -244,7 +242,7 @@ GAP_TITLES = {"silent vendor": "vendor's policy unknown", "circle": "circular re
 
 
 class Worst(NamedTuple):
-    """The worst end that others can bring about, a shortest course to it, and the duties of its own that the customer leaves undone."""
+    """The worst outcome that other parties can cause, a shortest path to it, and the customer's unfulfilled duties."""
 
     end: str
     course: tuple[Transition, ...]
@@ -252,10 +250,10 @@ class Worst(NamedTuple):
 
 
 class Rehearsal(NamedTuple):
-    """What can happen to a deployment: `ends` are the ways it can end, each with a shortest course, best first.
+    """The result of an exploration. `ends` has the possible outcomes, best first, each with a shortest path.
 
-    `worst` is the worst end if the customer does all that its own duties ask, `neglectful` the worst if it does not; `None` when no course
-    ends so (`neglectful`: when no duty of the customer can be left undone). That the customer gives up counts for neither.
+    `worst` is the worst outcome if the customer fulfils all its duties, and `neglectful` the worst if it does not. Either is `None` if
+    there is no such path. Withdrawal by the customer is ignored for both.
     """
 
     exploration: Exploration
@@ -267,7 +265,7 @@ class Rehearsal(NamedTuple):
 
 
 def rehearse(duties: Sequence[Duty]) -> Rehearsal:
-    """Return what the policy allows to happen in a case about this deployment."""
+    """Explore a case with these duties and summarise the results."""
     found = explore(duties)
     burdens = [act for act, one in ACTS.items() if one.burdens and not one.denies]
     ends: dict[str, State] = {}
@@ -280,7 +278,7 @@ def rehearse(duties: Sequence[Duty]) -> Rehearsal:
 
 
 def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[Worst | None, Worst | None]:
-    """Return the worst ends with the customer's own duties done, and with one of them left undone."""
+    """Return the worst outcomes with the customer's duties fulfilled, and with at least one unfulfilled."""
     worst: dict[bool, State] = {}
     for state in found.steps:
         if state.is_open or state.end == "withdrawn":
@@ -293,9 +291,9 @@ def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[Worst | None, Wo
 
 
 def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
-    """Return the duties of the customer that are in force in a case and that it has not done."""
+    """Return the customer's duties that are in effect and unfulfilled."""
     own = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in _OWED)
-    # A closed case asks nothing of anybody: what counts is how things stood before it was closed.
+    # A closed case has no duties, so evaluate them as if it were still open.
     now = standings((duty for duty in own if duty.clause.when or duty.clause.until), state._replace(is_open=True))
     return tuple(one.clause for one in now if one.truth is TRUE and not one.done)
 
@@ -321,7 +319,7 @@ def support_gaps(found: Exploration, duties: Sequence[Duty]) -> tuple[Gap, ...]:
 
 
 _POINTING = ("engage-vendor", "contact-hardware-vendor", "refer-to-support-provider")
-"""Acts that send the customer to another party, besides referrals to a vendor."""
+"""Actions other than vendor referrals that send the customer to another party."""
 
 
 def _untended(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
@@ -381,7 +379,7 @@ STAGES = (
     "closed: resolved", "closed: resolved after removal",
     "closed: referred, vendor engaged", "closed: referred, no vendor engaged", "closed: withdrawn",
 )  # fmt: skip
-"""The states of a picture: each state of the exploration is shown as the furthest of these. The last are `END_ORDER`."""
+"""The stages of a diagram. Each state is shown as the furthest stage that it has reached. The last ones match `END_ORDER`."""
 
 
 def stage_of(state: State) -> str:
@@ -403,7 +401,7 @@ def stage_of(state: State) -> str:
 
 
 class Edge(NamedTuple):
-    """One way from a stage to another, in words, with the clause that allows it; `kind` is that of the move."""
+    """A transition between stages, with its description, its clause and the kind of its move."""
 
     origin: str
     target: str
@@ -414,14 +412,14 @@ class Edge(NamedTuple):
 
 
 def picture(found: Exploration) -> tuple[Edge, ...]:
-    """Return the stages' edges, each once, in the order in which they are reached.
+    """Return the distinct edges between stages, in the order in which they are reached.
 
-    What leads back is left out, unless it is the only way to a stage.
+    Backward edges are omitted, unless one is the only way to reach a stage.
     """
     edges = _edges(found)
     onward = [edge for edge in edges if STAGES.index(edge.origin) < STAGES.index(edge.target)]
     reached = {stage_of(found.start)}
-    # An onward edge never comes before one that leads to its origin when they stand in the order of their origins.
+    # Sorted by origin, a forward edge always follows the edges that lead to its origin.
     for edge in sorted(onward, key=lambda edge: STAGES.index(edge.origin)):
         if edge.origin in reached:
             reached.add(edge.target)
@@ -430,7 +428,7 @@ def picture(found: Exploration) -> tuple[Edge, ...]:
 
 
 def within_stages(found: Exploration) -> tuple[Edge, ...]:
-    """Return what can happen without leading to a further stage: each move once, with the first stage in which it can happen."""
+    """Return the moves that the diagram has no edge for, each with the first stage in which it can occur."""
     shown = {edge[2:] for edge in picture(found)}
     kept: dict[tuple[str, ...], Edge] = {}
     for edge in _edges(found):
@@ -451,5 +449,5 @@ def _edges(found: Exploration) -> tuple[Edge, ...]:
 
 
 def stages_along(found: Exploration, course: Sequence[Transition]) -> tuple[str, ...]:
-    """Return the stages that a course passes through, each once."""
+    """Return the distinct stages along a path."""
     return tuple(dict.fromkeys(stage_of(state) for state in (found.start, *(step.after for step in course))))

@@ -1,7 +1,4 @@
-"""Every course that the policy allows for a deployment, or for that of a case, with its verdict.
-
-In: evidence and a question, or a case. Out: `Rehearsed`, which reports show.
-"""
+"""Prepares and runs a rehearsal for evidence or for an existing case."""
 
 from __future__ import annotations
 
@@ -29,7 +26,7 @@ from supportable.verdict.judge import judge as judge_deployment
 
 
 class Rehearsed(NamedTuple):
-    """A deployment with its verdict and every course that the policy allows; `others`: those of other issuers, whose texts count."""
+    """A deployment with its verdict and its rehearsal. `others` has the verdicts of other vendors."""
 
     deployment: Deployment
     verdict: Verdict
@@ -41,7 +38,7 @@ class Rehearsed(NamedTuple):
     answer: Mapping[str, Any] | None = None
     other_components: tuple[Component, ...] = ()
     stage: str = ""
-    """Where the case stands, if it is about one."""
+    """The current stage, if the rehearsal is for an existing case."""
 
 
 def rehearse_evidence(
@@ -50,7 +47,7 @@ def rehearse_evidence(
     issuer: str = "",
     component: str = "",
 ) -> Rehearsed:
-    """Read evidence, judge it, and explore every course that the policy of one issuer allows, about one third-party component."""
+    """Check evidence and explore every path that one vendor's policy allows for one third-party component."""
     reading = with_components(read_evidence(paths), [component] if component else [])
     deployment = reading.deployment
     compiled = compiled_packs(question)
@@ -62,7 +59,7 @@ def rehearse_evidence(
     foreign = tuple(one for one in compiled if one.pack.issuer != verdict.issuer)
     others = judge_deployment(deployment, foreign)
     for other in others:
-        # Of another issuer's packs only the vendors' texts count: its customers and its own support are no parties here.
+        # From another vendor's packs, use only the duties of vendors. Its own customers and support are not parties to this case.
         texts = duties_of(
             other, deployment, Policy(other.issuer, tuple(one for one in foreign if one.pack.issuer == other.issuer)), None, about
         )
@@ -81,7 +78,7 @@ def rehearse_evidence(
 
 
 def rehearse_case(case: CaseFile) -> Rehearsed:
-    """Explore every course of the deployment of a case, from the beginning."""
+    """Explore every path for the deployment of a case, from the beginning."""
     opening = case.opening
     return Rehearsed(
         deployment=case.deployment,

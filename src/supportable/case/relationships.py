@@ -1,7 +1,6 @@
-"""Which support contracts a deployment has with the vendors in it, against the clauses that recommend them.
+"""Reports the support contract with each vendor in a deployment, and the clauses that recommend one.
 
-In: the facts of a deployment, its verdict, and the day it is judged for. Out: one relationship a vendor. A contract that nobody wrote down
-is not known, unless the list of contracts is known to be complete.
+An unlisted contract is unknown, unless the list of contracts is known to be complete.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from supportable.verdict.judge import Finding, Verdict
 
 
 class Relationship(NamedTuple):
-    """The contract with one vendor: `known`, `ended`, `missing` or `not known`, the day it ends ("" when not known), and in words."""
+    """The contract with one vendor. `state` is `known`, `ended`, `missing` or `not known`; `until` is "" if unknown."""
 
     party: str
     state: str
@@ -27,14 +26,14 @@ class Relationship(NamedTuple):
 
 
 class Relationships(NamedTuple):
-    """What is known of each vendor in the deployment, and the recommendations that ask for it."""
+    """The contracts with the vendors in a deployment, and the recommendations that concern them."""
 
     vendors: tuple[Relationship, ...]
     recommended: tuple[Finding, ...]
 
 
 def is_third_party_cluster(deployment: Deployment) -> bool:
-    """Whether the cluster service is known to have a vendor apart from the system's."""
+    """Whether the cluster service is known not to be built into the operating system."""
     service = deployment.fact("cluster.service")
     return isinstance(service, Known) and not cluster_service(service.value).built_in
 
@@ -52,7 +51,7 @@ def vendors_in(deployment: Deployment) -> tuple[str, ...]:
 
 
 def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relationships:
-    """Return the support relationships of a deployment on a day."""
+    """Return the support contracts of a deployment on a date."""
     contracts: dict[str, list[str]] = {}
     nameless = False
     for item in deployment.listing("contracts").items:
@@ -62,7 +61,7 @@ def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relat
         else:
             nameless = True
     complete = deployment.listing("contracts").complete and not nameless
-    # There is no cluster without hardware, whether or not anybody looked at it.
+    # Every cluster has hardware, even if the evidence does not mention it.
     wanted = {*vendors_in(deployment), *contracts, "hardware-vendor"}
     vendors = tuple(_relationship(party, contracts.get(party), complete, as_of) for party in VENDORS if party in wanted)
     return Relationships(vendors, tuple(one for one in verdict.findings if _recommends_contracts(one)))

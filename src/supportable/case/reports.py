@@ -1,8 +1,4 @@
-"""What every form of report about cases can say, and the report of a format by its name.
-
-In: what the other modules of this package hand over. Out: text, JSON, HTML or Mermaid; each form is one module,
-imported when it is asked for.
-"""
+"""The interface of case reports. Each format is a module, imported on demand."""
 
 from __future__ import annotations
 
@@ -21,46 +17,46 @@ from supportable.trials.decision import Decision, Plan
 
 
 class CaseReport(Protocol):
-    """What every form of report about cases can say."""
+    """The reports that a format provides."""
 
     def listing(self, rows: Sequence[CaseRow], where: str, today: str = "", /) -> str:
         """All cases."""
 
     def show(self, case: CaseFile) -> str:
-        """A case, and everything that happened in it."""
+        """The status and history of a case."""
 
     def opened(self, case: CaseFile) -> str:
         """A new case: its answer, what is known, and the next question."""
 
     def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", full: bool = True, /) -> str:
-        """What every party must, may and must not do now; with `full` how each of its duties stands."""
+        """Each party's current duties. With `full`, also the future and ended ones."""
 
     def compared(self, case: CaseFile, found: Compared) -> str:
         """What new evidence changed."""
 
     def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
-        """What was recorded last."""
+        """The latest entry."""
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
-        """What the policy holds against what was done."""
+        """The compliance problems."""
 
     def rehearsal(self, one: Rehearsed) -> str:
-        """What the policy allows to happen."""
+        """The possible outcomes of a case."""
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
-        """What the trials decide."""
+        """The trial results."""
 
     def plan(self, one: Plan) -> str:
         """How many trials a goal needs."""
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        """What the trials of a lab came to."""
+        """The results of a lab run."""
 
     def attribution(self, case: CaseFile, found: Sequence[Difference], step: Attributed) -> str:
         """Which component makes the issue appear, or what to try next."""
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
-        """Whether a case is whole."""
+        """The result of verifying a case."""
 
 
 def reporter(form: str, width: int, local: Callable[[str], str]) -> CaseReport:

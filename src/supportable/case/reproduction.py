@@ -1,7 +1,4 @@
-"""The use cases of a reproduction: perform the trials of a lab, record them in a case, decide, and say which component to try next.
-
-In: a lab file and a folder, or a case with its store. Out: what the trials of each environment decide, and the step of the attribution.
-"""
+"""The operations behind `supportable reproduce`: run a lab, record its trials in a case, and identify the cause."""
 
 from __future__ import annotations
 
@@ -28,7 +25,7 @@ Progressing = Callable[[Progress], None]
 
 
 class Run(NamedTuple):
-    """What the trials of a lab came to; `recorded` is how many were new to the case they were recorded in."""
+    """The results of a lab run. `recorded` is the number of trials newly added to the case."""
 
     lab: Lab
     environments: tuple[tuple[Environment, Decision], ...]
@@ -36,9 +33,9 @@ class Run(NamedTuple):
 
 
 def run_lab(path: Path, folder: Path, on_progress: Progressing, now: Callable[[], str], seed: int, cache: Path | None, today: str) -> Run:
-    """Perform the trials of a lab that are missing in `folder`, and decide by all of them.
+    """Run the trials that are missing from `folder`, and evaluate all trials.
 
-    `seed` gives the order of the trials where the lab file names none and the folder holds none of an earlier run.
+    `seed` determines the order if neither the lab file nor an earlier run provides one.
     """
     lab = _seeded(read_lab(path), seed)
     trials = perform(lab, folder, _until_decided(lab.goal), on_progress, now)
@@ -65,7 +62,7 @@ def run_lab_for_case(
     cache: Path | None,
     beside: Beside = casework.NOTHING_BESIDE,
 ) -> tuple[Run, CaseFile]:
-    """Perform the trials of a lab that are missing in `folder`, and record in a case those that it does not hold yet."""
+    """Run the trials that are missing from `folder`, and record the new ones in a case."""
     lab = _seeded(read_lab(path), seed)
     case = casework.load_case(store, name, cache)
     goal, was = lab.goal, case.ledger.goal
@@ -116,5 +113,5 @@ def _run(lab: Lab, environments: tuple[Environment, ...], trials: Sequence[Trial
 
 
 def attribute_case(store: CaseStore, case: CaseFile) -> Attribution:
-    """Return which components the trials of a case put the issue down to, or which to try next."""
+    """Return the components that cause the issue, or the configuration to try next."""
     return attribution_of(store, case.ledger, case=case.id)

@@ -1,9 +1,7 @@
-"""The policy as a state machine: what a case has come to, and what each duty clause makes of it.
+"""The policy as a state machine: the state of a case, the status of each duty, and the effects of and objections to actions.
 
-In: the state of a case (finite: every field is one of a few values, so that all courses can be explored) and the duties that the
-policy has for a deployment. Out: how each duty stands, what an act does to the state, and what the policy holds against an act.
-What nobody recorded is UNKNOWN where it is about the world (efforts made, a belief held) and FALSE where it is an act of this case
-(information asked for, another vendor drawn in): the log would hold it.
+The state is finite, so that all paths can be explored. An unrecorded fact about the world (efforts made, a belief held) is UNKNOWN. An
+unrecorded action in the case (a request for information, involving another vendor) is FALSE, because the log would contain it.
 """
 
 from __future__ import annotations
@@ -18,17 +16,17 @@ from supportable.policy.clauses import CASE_CONDITIONS, Clause
 
 RELATED = ("yes", "no", "unknown")
 ATTRIBUTIONS = ("unrelated", "unknown", "suspected", "shown")
-"""What the issue is put down to: not the component; nobody knows; the component may be the cause; it is believed to be."""
+"""Findings about the component: ruled out, unknown, may be the cause, believed to be the cause."""
 EFFORTS = ("resolved", "not-resolved", "pending")
 ENDS = ("resolved", "referred", "withdrawn", "unresolved")
 
 
 class State(NamedTuple):
-    """What a case has come to, for one third-party component.
+    """The state of a case for one third-party component.
 
-    `efforts` is none, pending, failed or resolved; `reproduction` (in a fully supported environment) none, undecided, reproduced or
-    not-reproduced; `removal` none, suggested, requested, declined or done; `without` (the reproduction without the component) none,
-    requested, appears or gone; `done` holds each party with each act it has done.
+    `efforts` is none, pending, failed or resolved. `reproduction` (in a fully supported environment) is none, undecided, reproduced or
+    not-reproduced. `removal` is none, suggested, requested, declined or done. `without` (the reproduction without the component) is none,
+    requested, appears or gone. `done` has the (party, action) pairs so far.
     """
 
     is_open: bool = True
@@ -48,7 +46,7 @@ class State(NamedTuple):
 
 
 class CaseCondition(NamedTuple):
-    """The truth of one word of `when` and `until`, and what would have to be recorded to make it true."""
+    """A condition for `when` and `until`: how to evaluate it, and what must be recorded to make it true."""
 
     truth: Callable[[State], Truth]
     record: str
@@ -141,20 +139,20 @@ def after_change(state: State) -> State:
 
 
 class Duty(NamedTuple):
-    """A duty clause, and whether it applies to the deployment of the case: as it is, and with the `component` removed."""
+    """A duty clause, and whether it applies to the deployment as it is and with `component` removed."""
 
     clause: Clause
     applies: Truth
     when_removed: Truth = TRUE
     component: Component = CLUSTER_SERVICE
     replaced: str = ""
-    """The day on which its text was replaced by one that could not be read."""
+    """The date on which its text was replaced by a version that was not available."""
 
 
 class Standing(NamedTuple):
-    """How one duty stands: `truth` is whether it is in force; `lacking` the conditions that do not hold (yet), each with its truth.
+    """The status of a duty. `truth` is whether it is in effect, and `lacking` has the conditions that are not true.
 
-    `ended` once a condition of `until` holds, `done` once its party has done the act.
+    `ended` means that an `until` condition is true, and `done` that the party has taken the action.
     """
 
     clause: Clause
@@ -168,9 +166,9 @@ class Standing(NamedTuple):
 
 
 def standing(duty: Duty, state: State) -> Standing:
-    """Return how a duty stands: in force when it applies, all of `when` hold and none of `until` does."""
+    """Evaluate a duty. It is in effect if it applies, all `when` conditions are true and no `until` condition is."""
     clause = duty.clause
-    # What a removal is asked for begins with it; what is said of the component ends with it.
+    # Duties about the component end with its removal, except those that the removal starts.
     removed = state.removal == "done" and "removal-done" not in clause.when
     applies = all_of((duty.applies, duty.when_removed)) if removed else duty.applies
     when = [(name, CONDITION_OF[name].truth(state)) for name in clause.when]
@@ -184,7 +182,7 @@ def standing(duty: Duty, state: State) -> Standing:
 
 
 def standings(duties: Iterable[Duty], state: State) -> tuple[Standing, ...]:
-    """Return how each duty that can apply stands."""
+    """Evaluate each duty that may apply."""
     return tuple(one for one in (standing(duty, state) for duty in duties if duty.applies is not FALSE) if one.applies is not FALSE)
 
 
@@ -192,10 +190,10 @@ AGAINST, NOT_SHOWN, NOT_PROVIDED, NOT_MET = "against the policy", "not shown to 
 
 
 class Objection(NamedTuple):
-    """What the policy holds against an act, or against one that was not done.
+    """A compliance problem with an action or an omission, and the clause that it is based on.
 
-    `kind` is one of `against the policy` (what is recorded is against it), `not shown to be allowed` (nothing recorded shows that its
-    conditions held), `not provided for` (no clause allows it) and `not met` (a duty was not done). `clause` is the one it rests on.
+    `kind` is `against the policy` (the record shows a breach), `not shown to be allowed` (the record does not show that the conditions were
+    met), `not provided for` (no clause allows it) or `not met` (a duty was not fulfilled).
     """
 
     kind: str
@@ -207,7 +205,7 @@ class Objection(NamedTuple):
 
 
 def objections(duties: Iterable[Duty], state: State, party: str, act: str, component: Component = CLUSTER_SERVICE) -> tuple[Objection, ...]:
-    """Return what the policy holds against `party` doing `act` in `state` (the state before the act)."""
+    """Return the objections to `party` taking `act`. `state` is the state before the action."""
     own = [one for one in standings(duties, state) if one.clause.party == party]
     known = ACTS.get(act)
     found = [
@@ -254,7 +252,7 @@ def _unpermitted(own: list[Standing], state: State, party: str, act: str, known:
             Objection(kind=AGAINST if one.truth is FALSE else NOT_SHOWN, party=party, act=act, clause=one.clause, why=_lacks(one))
             for one in permits
         ]
-    # For an issue that is not about the workload no help was promised, so nothing is offered in its place.
+    # No help was promised for an issue unrelated to the application, so there is no alternative to offer.
     offered = [one for one in own if one.clause.act in known.instead and state.related != "no"]
     offered = [one for one in offered if one.truth is TRUE] or offered
     if offered and not any((party, other) in state.done for other in known.instead):
@@ -268,7 +266,7 @@ def _unpermitted(own: list[Standing], state: State, party: str, act: str, known:
 
 
 def _lacks(one: Standing) -> str:
-    """Return in words what keeps a clause from being in force."""
+    """Explain why a clause is not in effect."""
     if one.ended:
         return "the rule no longer applies at this stage"
     parts = [f"according to the record, it is not true that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is FALSE]

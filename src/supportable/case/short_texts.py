@@ -1,4 +1,4 @@
-"""Free text for places that have little room: one line, within a number of characters or words."""
+"""Shortens free text to one line with a limited number of characters or words."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def one_line(text: str) -> str:
 
 
 def within(text: str, most: int) -> str:
-    """Return a text of at most `most` characters. They are counted as Java does, in UTF-16 units, which is never too few.
+    """Truncate text to `most` UTF-16 code units. Java counts length this way, and it never undercounts characters.
 
     >>> within("abcdef", 4), within("abcd", 4)
     ('abc…', 'abcd')
@@ -27,7 +27,7 @@ def within(text: str, most: int) -> str:
 
 
 def first_words(text: str, most: int) -> str:
-    """Return the first words of a text on one line; a few endless words are cut, too.
+    """Return the first words of a text on one line. Extremely long words are truncated too.
 
     >>> first_words("one, two, three", 2)
     'one, two…'

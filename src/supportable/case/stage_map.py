@@ -1,7 +1,6 @@
-"""A diagram of stages -> where each box, arrow and number stands in an SVG picture.
+"""Lays out a stage diagram: the pixel positions of its boxes, arrows and labels.
 
-In: a `Diagram`. Out: a `Drawing`, in pixels. The stages are a closed set, so each has its own place on a grid (columns from left to right,
-rows from top to bottom) and most arrows their own course; rows that no stage needs are left out.
+The set of stages is fixed, so each has a fixed grid position and most arrows have a fixed route. Unused rows are collapsed.
 """
 
 from __future__ import annotations
@@ -54,11 +53,11 @@ _COURSES: dict[tuple[str, str], tuple[Point, ...]] = {
     ("removed", "closed: resolved after removal"): ((-0.3, _HALF_HIGH), (-0.3, 2 - _HALF_HIGH)),
     ("removed", "closed: withdrawn"): ((-0.1, _HALF_HIGH), (-0.1, 1.62), (1.85, 1.62), (1.85, 2 - _HALF_HIGH)),
 }
-"""The corners of an arrow, in columns and rows from the place of the stage that it leaves."""
+"""The corners of each arrow, in columns and rows relative to its origin."""
 
 
 class Box(NamedTuple):
-    """A stage: its middle, its lines of text, its tone (ends only), what stands below it, and whether it is marked."""
+    """The box of a stage: its centre, text, tone (outcomes only), caption and highlighting."""
 
     stage: str
     x: float
@@ -80,7 +79,7 @@ class Frame(NamedTuple):
 
 
 class Arrow(NamedTuple):
-    """An arrow as an SVG path, and its number with the place where that stands."""
+    """An arrow as an SVG path, with its label and the label's position."""
 
     path: str
     label: str
@@ -91,7 +90,7 @@ class Arrow(NamedTuple):
 
 
 class Drawing(NamedTuple):
-    """A picture in pixels; `half_wide` and `half_high` are those of a box."""
+    """A laid-out diagram in pixels. `half_wide` and `half_high` are half the size of a box."""
 
     width: float
     height: float
@@ -103,14 +102,14 @@ class Drawing(NamedTuple):
 
 
 class _Grid:
-    """Places of the grid in pixels, without the columns at the left and the rows that no stage needs."""
+    """Converts grid positions to pixels, omitting unused rows and unused columns on the left."""
 
     def __init__(self, stages: tuple[str, ...]) -> None:
         self.left = _LEFT - _COLUMN * min(_GRID[stage][0] for stage in stages)
         used = {_GRID[stage][1] for stage in stages}
         self.at = [0.0]
         for row in range(1, 8):
-            # The ends stand apart from the frame around the open stages.
+            # Leave a gap between the outcomes and the frame around the open stages.
             self.at.append(self.at[-1] + (_ROW * (1.25 if row == 7 else 1) if row in used else 0))
 
     def y(self, row: float) -> float:
@@ -132,7 +131,7 @@ class _Grid:
         if own is None:
             return _straight(self.middle(way.origin), (x, y))
         points = [(self.left + (column + across) * _COLUMN, self.y(row + down)) for across, down in own]
-        # Where rows were closed up, half a box is still half a box.
+        # Snap both ends to their boxes, because collapsed rows distort the offsets.
         return [_edge(points[0], self.middle(way.origin)), *points[1:-1], _edge(points[-1], (x, y))]
 
 
@@ -144,7 +143,7 @@ def _edge(point: Point, middle: Point) -> Point:
 
 
 def _straight(origin: Point, target: Point) -> list[Point]:
-    """Return an arrow between two places that have no course of their own: down, across in the middle between two rows, and down."""
+    """Route an arrow that has no fixed route: down, across between two rows, and down again."""
     down = target[1] > origin[1]
     side = _HIGH / 2 if down else -_HIGH / 2
     start, end = (origin[0] + 36, origin[1] + side), (target[0] + 36, target[1] - side)
@@ -169,7 +168,7 @@ def draw(one: Diagram) -> Drawing:
         taken.append((x - 11, y - 11, x + 11, y + 11))
         arrows.append(Arrow(path=_path(corners), label=label, x=x, y=y, by_clause=way.by_clause, marked=way.marked))
     height = max(box.y for box in boxes) + _HIGH / 2 + 28
-    # What is marked lies above the rest.
+    # Draw highlighted arrows on top.
     ordered = sorted(arrows, key=lambda arrow: arrow.marked)
     width = max([box.x + _WIDE / 2 for box in boxes] + [frame.x + frame.width for frame in frames.values()]) + 8
     return Drawing(width=width, height=height, frames=tuple(frames.values()), boxes=boxes, arrows=tuple(ordered))
@@ -191,11 +190,11 @@ def _box(stage: str, grid: _Grid, one: Diagram) -> Box:
 
 
 def _frames(one: Diagram, grid: _Grid) -> dict[str, Frame]:
-    """Return a frame around each group; the inner one only where it leaves something out."""
+    """Return a frame around each group. The inner frame is omitted if it would contain the same stages as the outer one."""
     made: dict[str, Frame] = {}
     stages = one.stages
     if members("search", stages) != members("case", stages):
-        # An arrow out of a frame leaves it straight above where it ends.
+        # An arrow leaves a frame directly above its target.
         beside = [grid.middle(way.target)[0] for way in one.ways if way.origin == "search"]
         made["search"] = _around(one.label("search"), [grid.middle(stage) for stage in members("search", stages)], beside, (6, 18, 27))
     made["case"] = _around(one.label("case"), [grid.middle(stage) for stage in members("case", stages)], [], (13, 38, 32))
@@ -210,7 +209,7 @@ def _around(title: str, places: list[Point], beside: list[float], pad: tuple[flo
 
 
 def _place(corners: list[Point], half: float, taken: list[tuple[float, float, float, float]]) -> Point:
-    """Return where the number of an arrow stands: the first spot on it that nothing else takes."""
+    """Return the position of an arrow's label: the first free spot along the arrow."""
     spots = [spot for pair in pairwise(corners) for spot in _spots(*pair)]
     total = len(spots)
     order = sorted(range(total), key=lambda index: abs(index - total * 0.35))

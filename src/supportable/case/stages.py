@@ -1,7 +1,7 @@
-"""The stages of a rehearsal -> what a picture of them shows: ways with numbers, each number explained once.
+"""Turns a rehearsal into a format-independent diagram with numbered arrows.
 
-In: an exploration. Out: `Diagram`, which HTML and Mermaid only dress. A way that leads out of every stage of a group leads out of the
-group, so that "the customer withdraws" is one arrow and not twelve; one number stands for one thing that can happen, wherever it happens.
+A transition out of every stage of a group is drawn once from the group, so that "the customer withdraws" is one arrow and not twelve. Each
+number stands for one event, wherever it occurs.
 """
 
 from __future__ import annotations
@@ -42,11 +42,11 @@ _LABELS = {
 }
 
 TONES = ("full", "limited", "limited", "unsupported", "silent")
-"""How good each end is, best first, on the common scale; withdrawing is the customer's own choice."""
+"""The tone of each outcome, best first. Withdrawal is neutral, because it is the customer's choice."""
 
 
 class Way(NamedTuple):
-    """An arrow: from a stage or a group to a stage, the numbers of what leads there, whether a clause does, and whether it is marked."""
+    """An arrow from a stage or group to a stage: its event numbers, whether a clause provides for it, and its highlighting."""
 
     origin: str
     target: str
@@ -56,7 +56,7 @@ class Way(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """What a number stands for: who does what, the clause that allows or asks for it ("" for none), and from where to where it leads."""
+    """A legend entry: the party, the event, its clause ("" for none) and the stages that it connects."""
 
     number: int
     party: str
@@ -67,7 +67,7 @@ class Entry(NamedTuple):
 
 
 class Diagram(NamedTuple):
-    """The stages that can be reached, the arrows between them, what their numbers mean, and what happens without leading anywhere."""
+    """The reachable stages, the arrows, the legend, and the events that do not change the stage."""
 
     stages: tuple[str, ...]
     ways: tuple[Way, ...]
@@ -77,13 +77,13 @@ class Diagram(NamedTuple):
     component: Component = CLUSTER_SERVICE
 
     def label(self, name: str) -> str:
-        """Return a stage in the few words that a box holds, or the title of a group."""
+        """Return the short label of a stage, or the title of a group."""
         where = "where fully supported" if self.component.id == CLUSTER_SERVICE.id else "without it"
         return (_LABELS | _TITLES)[name].format(noun=self.component.noun, where=where)
 
 
 def diagram(one: Rehearsal, mark: str = "request-removal", *, stage: str = "") -> Diagram:
-    """Return what to draw; the `stage` of a case is marked, or else the shortest course to the act `mark`."""
+    """Build the diagram. It highlights `stage` if given, or else the shortest path to the action `mark`."""
     edges = picture(one.exploration)
     course = next((asked.course for asked in one.asked if asked.act == mark and asked.course), ())
     marked = (stage,) if stage else stages_along(one.exploration, course) if course else ()
@@ -117,12 +117,12 @@ def diagram(one: Rehearsal, mark: str = "request-removal", *, stage: str = "") -
 
 
 def members(name: str, stages: Iterable[str]) -> tuple[str, ...]:
-    """Return the stages that a group holds; a stage holds itself."""
+    """Return the stages in a group, or the stage itself."""
     return tuple(stage for stage in GROUPS.get(name, (name,)) if stage in stages)
 
 
 def _grouped(edges: list[Edge], stages: tuple[str, ...]) -> tuple[tuple[str, str], ...]:
-    """Return the pairs of stages of some edges, those that leave every stage of a group as one pair."""
+    """Return the stage pairs of some edges, merging those that leave every stage of a group."""
     made: dict[tuple[str, str], None] = {}
     for target in dict.fromkeys(edge.target for edge in edges):
         origins = dict.fromkeys(edge.origin for edge in edges if edge.target == target)

@@ -1,6 +1,6 @@
-"""What the log of a case amounts to: its state, and what was recorded on the way.
+"""Folds the log of a case into a `Ledger`: its state and everything recorded along the way.
 
-In: sealed events. Out: `Ledger`. Events count in the order in which things happened (`when`), not in which they were written down.
+Events are applied in the order in which things happened (`when`), not in the order in which they were written.
 """
 
 from __future__ import annotations
@@ -17,10 +17,10 @@ from supportable.trials.decision import Decision, Goal, decide
 
 
 class Environment(NamedTuple):
-    """Where trials are made: a deployment that was judged. `level` is its decided level, "" when it is undecided or nothing is said.
+    """A checked deployment in which trials are run. `level` is "" if it is undecided or not covered.
 
-    `supposed` is what was taken for ordinary, `missing` what nobody said, and `vouched` whether somebody stands for that.
-    `without` has the ids of the case's components that it lacks.
+    `supposed` lists the assumptions, `missing` the unknown facts, and `vouched` says whether a person confirms them. `without` has the ids
+    of the case's components that it lacks.
     """
 
     name: str
@@ -35,12 +35,12 @@ class Environment(NamedTuple):
 
     @property
     def is_reference(self) -> bool:
-        """Whether trials here say what happens in a fully supported environment."""
+        """Whether trials here count as trials in a fully supported environment."""
         return self.role == "reference" and (self.level == "full" or self.vouched)
 
 
 class Done(NamedTuple):
-    """One event as it happened."""
+    """An event with the time at which it happened."""
 
     number: int
     when: str
@@ -63,7 +63,7 @@ class Attempt(NamedTuple):
 
 
 class Deadline(NamedTuple):
-    """A day by which a party is to have done an act, as the parties agreed."""
+    """An agreed date by which a party must take an action."""
 
     number: int
     party: str
@@ -72,7 +72,7 @@ class Deadline(NamedTuple):
 
 
 class Request(NamedTuple):
-    """What one party asked of another, by which day ("" for none), and the event with which it came (0 while it is open)."""
+    """A request to a party, with its due date ("" for none) and the event that fulfilled it (0 while it is open)."""
 
     number: int
     party: str
@@ -89,7 +89,7 @@ class Request(NamedTuple):
 
 
 class Replied(NamedTuple):
-    """The last answer of another vendor: its word, its number for the case, its engineer, and the day on which it goes on."""
+    """Another vendor's latest reply, with its ticket number, its engineer and the date of the next update."""
 
     event: int
     when: str
@@ -101,7 +101,7 @@ class Replied(NamedTuple):
 
 
 class About(NamedTuple):
-    """Whose case it is: owner, priority, and its number in the ticket system."""
+    """The owner, priority and ticket number of a case."""
 
     owner: str = ""
     priority: str = "normal"
@@ -109,10 +109,10 @@ class About(NamedTuple):
 
 
 class Ledger(NamedTuple):
-    """What a log amounts to for one component: the state, which event last set each field of it, and what was recorded on the way.
+    """The result of folding a log for one component. `shown` maps each state field to the event that last set it.
 
-    `first_done` tells when a party first did an act, `moved` when something last happened that the case waited for. `pending` names
-    the efforts without an outcome. `came_back` while it is with the provider again: reopened, or declined by the other vendor.
+    `first_done` is when a party first took each action, and `moved` is the time of the last progress. `pending` names the efforts without
+    an outcome. `came_back` is true while the case is back with the provider, after being reopened or declined by the other vendor.
     """
 
     state: State
@@ -133,7 +133,7 @@ class Ledger(NamedTuple):
 
 
 class _Reproduction:
-    """The decision on the trials in fully supported reference environments, asked for only when an act is held against it."""
+    """The result of the trials in fully supported reference environments, computed lazily."""
 
     def __init__(self) -> None:
         self.outcomes: list[str] = []
@@ -149,7 +149,7 @@ class _Reproduction:
 
 
 class StateSoFar:
-    """Takes the events one after the other, in the order in which things happened; those about other components change nothing."""
+    """Applies events in chronological order. Events about other components do not change the state."""
 
     def __init__(self, opening: Event, component: Component = CLUSTER_SERVICE) -> None:
         self.component = component
@@ -174,7 +174,7 @@ class StateSoFar:
         self.came_back = False
 
     def state_now(self) -> State:
-        """Return the state with the decision on the trials so far."""
+        """Return the state, including the result of the trials so far."""
         return self.state._replace(reproduction=self.reproduction.word(self.goal))
 
     def is_about(self, done: Done) -> bool:
@@ -182,7 +182,7 @@ class StateSoFar:
         return is_about(done.kind, done.body, self.component)
 
     def take(self, done: Done) -> None:
-        """Take the next event."""
+        """Apply the next event."""
         if not self.is_about(done):
             self.moved = max(self.moved, done.when)
             return
@@ -198,7 +198,7 @@ class StateSoFar:
         elif done.kind == "closed":
             self.state = self.state._replace(is_open=False, end=done.body["end"])
         elif done.kind == "reopened":
-            # Whatever had resolved the issue did not last.
+            # Reopening means that the earlier fix did not last.
             self.efforts = {name: "not-resolved" if outcome == "resolved" else outcome for name, outcome in self.efforts.items()}
             self.state = self.state._replace(is_open=True, end="", efforts=_efforts(self.efforts.values()))
             self.came_back = True
@@ -218,7 +218,7 @@ class StateSoFar:
             self.moved = max(self.moved, done.when)
 
     def _reply(self, done: Done) -> None:
-        """Take a vendor's answer: its number and engineer stay until it names others; what it wants to know is a request like any."""
+        """Apply a vendor's reply. Its ticket number and engineer persist until replaced. A request for information opens a request."""
         reply = Replied(done.number, done.when, *(str(done.body[name]) for name in Replied._fields[2:]))
         if before := self.replies.get(reply.party):
             reply = reply._replace(number=reply.number or before.number, engineer=reply.engineer or before.engineer)
@@ -269,14 +269,14 @@ class StateSoFar:
                 pass
 
     def _reproduced(self, appears: bool) -> None:
-        """Take the result of a reproduction without the component. An issue that appears there is the provider's again."""
+        """Apply a reproduction without the component. If the issue still appears, the case returns to the provider."""
         self.state = self.state._replace(without="appears" if appears else "gone", done=self.state.done | {(CUSTOMER, REPRODUCE)})
         self.came_back = self.came_back or (appears and self.state.vendor)
 
     def _try(self, done: Done) -> None:
         body = done.body
         environment = Environment(**body["environment"])
-        # Who vouches for an environment vouches for all its trials, those before and those after.
+        # Vouching for an environment covers all its trials, earlier and later.
         if (before := self.environments.get(environment.name)) is not None:
             environment = environment._replace(vouched=environment.vouched or before.vouched)
             if environment.vouched and environment.is_reference and not before.is_reference:
@@ -308,7 +308,7 @@ class StateSoFar:
         self.state = self.state._replace(done=self.state.done | {(body["by"], "reproduce-issue")})
 
     def ledger(self) -> Ledger:
-        """Return what the events so far amount to."""
+        """Return the ledger for the events so far."""
         return Ledger(
             state=self.state_now(),
             shown=self.shown,
@@ -338,7 +338,7 @@ def _efforts(outcomes: Iterable[str]) -> str:
 
 
 def struck(log: Iterable[Event]) -> frozenset[int]:
-    """Return the events that were corrected and count no longer; a correction can be corrected, too."""
+    """Return the numbers of the retracted events. A correction can itself be retracted."""
     gone: set[int] = set()
     for event in sorted((one for one in log if one.kind == "corrected"), key=lambda one: -one.number):
         if event.number not in gone:
@@ -347,14 +347,14 @@ def struck(log: Iterable[Event]) -> frozenset[int]:
 
 
 def happened(log: Sequence[Event]) -> list[Done]:
-    """Return the events after the first that count, in the order in which things happened."""
+    """Return the unretracted events after the opening, in chronological order."""
     gone = struck(log)
     efforts: dict[str, int] = {}
     done = []
     for event in log[1:]:
         body = event.body
         if body.get("what") == "effort":
-            # Events of before do not say which of them named an effort first.
+            # Events from earlier versions have no `first` field.
             body = {**body, "first": body.get("first") or efforts.setdefault(body["effort"], event.number)}
         if event.number not in gone:
             done.append(Done(number=event.number, when=str(body["when"]), kind=event.kind, body=body))
@@ -363,7 +363,7 @@ def happened(log: Sequence[Event]) -> list[Done]:
 
 
 def order_of(log: Sequence[Event]) -> dict[int, tuple[str, int]]:
-    """Return what each event is sorted by: when it happened, but no later than a later one was written, for a clock may be fast."""
+    """Return each event's sort key: when it happened, capped by when later events were written, in case a clock was fast."""
     places, latest = {}, "9999"
     for event in sorted(log, key=lambda one: -one.number):
         latest = min(latest, event.at)
@@ -372,18 +372,18 @@ def order_of(log: Sequence[Event]) -> dict[int, tuple[str, int]]:
 
 
 def entries_of(log: Sequence[Event]) -> list[tuple[str, Mapping[str, Any]]]:
-    """Return kind and body of the opening and of the events that count, in the order in which things happened."""
+    """Return the kind and body of the opening and of the unretracted events, in chronological order."""
     return [(log[0].kind, log[0].body), *((done.kind, done.body) for done in happened(log))]
 
 
 def open_requests(log: Sequence[Event]) -> dict[int, str]:
-    """Return what was asked for and has not come, about any component, by the number of its event."""
+    """Return the open requests for all components, by event number."""
     ledgers = (ledger_of(log, component) for component in components_in(entries_of(log)))
     return dict(sorted({one.number: one.text for ledger in ledgers for one in ledger.requests if not one.met}.items()))
 
 
 def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledger:
-    """Return what a log amounts to for a component; by default for the one in focus."""
+    """Return the ledger for a component, or for the default one."""
     if component is None:
         entries = entries_of(log)
         component = in_focus(entries, components_in(entries))
@@ -394,7 +394,7 @@ def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledge
 
 
 def reproduction_of(ledger: Ledger) -> tuple[tuple[Environment, Decision], ...]:
-    """Return for each environment, in the order of its first trial, what its trials decide."""
+    """Return the trial result for each environment, in the order of their first trials."""
     return tuple(
         (environment, decide((one.outcome for one in ledger.attempts if one.environment == name for _ in range(one.trials)), ledger.goal))
         for name, environment in ledger.environments.items()

@@ -22,10 +22,10 @@ from supportable.policy.question import Question
 
 
 class Obligation(NamedTuple):
-    """What one party may or must do, `when` and `until`; `says` is the rule's own sentence.
+    """One party's duty with its conditions. `says` is the rule's own sentence.
 
-    It is not `certain` where an unknown fact decides whether it applies, and `inferred` where it is our reading of the rule and not what
-    the rule says. `note` warns of a text that the vendor has replaced.
+    `certain` is false if an unknown fact determines whether it applies. `inferred` is true if it is our interpretation rather than the
+    rule's text. `note` warns if the vendor has replaced the text.
     """
 
     rule: str
@@ -53,9 +53,9 @@ class SupportProcess(NamedTuple):
 def support_process(
     reading: Reading, question: Question, packs: Sequence[Compiled], *, component: Component | str = "", issuer: str = ""
 ) -> SupportProcess:
-    """Return the duties about a component, by default the first that the facts show; `packs` are those of the question's day.
+    """Return the duties for a component, by default the first in the facts. `packs` must be selected for the question's date.
 
-    Those that surely apply come first, and among them those that are about this kind of component.
+    Duties that definitely apply come first, starting with those specific to this kind of component.
     """
     deployment = with_components(reading, [component] if component else []).deployment
     policy, verdict = judged(with_lasting_contracts(deployment, question.as_of), question, issuer, packs)

@@ -1,8 +1,4 @@
-"""A case in words, for a terminal: what it is, what may be asked of whom now, what was done out of turn, what its trials decide.
-
-In: what `casework` hands over, and a function that writes a time in the reader's time zone. Out: text. Evidence and people's words come
-with their control characters escaped.
-"""
+"""Text reports about cases. Control characters in evidence and typed text are escaped."""
 
 from __future__ import annotations
 
@@ -91,7 +87,7 @@ def _about(case: CaseFile, width: int) -> Iterator[str]:
 
 
 def _before(case: CaseFile, event: Event, width: int) -> Iterator[str]:
-    """Yield where the same act was recorded before: it may have been typed twice."""
+    """Yield a warning if the same action was already recorded, because it may have been entered twice."""
     if event.kind != "acted":
         return
     gone = struck(case.log)
@@ -140,7 +136,7 @@ def _wanting(standing: Standing, missing: Mapping[str, tuple[str, ...]], width: 
 
 
 def course_lines(course: Sequence[Transition], width: int, indent: int, component: Component = CLUSTER_SERVICE) -> Iterator[str]:
-    """Yield a course as numbered steps."""
+    """Yield a path as numbered steps."""
     for number, step in enumerate(course, 1):
         move = step.move
         who = "" if move.kind != "act" else f"{party_name(move.party, '', component)}: "
@@ -202,7 +198,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def show(self, case: CaseFile) -> str:
-        """Return a case: what it is, what it has come to, and everything that happened in it."""
+        """Render the status and history of a case."""
         local, width = self.local, self.width
         lines = [*_heading(case, local, width), "", "Status", *_state(case, width), *_about(case, width), "", "History"]
         taken_back = struck(case.log)
@@ -219,7 +215,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", full: bool = True) -> str:
-        """Return for every party what it must, may and must not do now; with `full` also what has to be recorded before the rest."""
+        """Render each party's current duties. With `full`, also the future and ended ones with their conditions."""
         local, width = self.local, self.width
         if not full and case.ledger.state.is_open:
             lines = [*brief.heading(case, width), *brief.now_lines(case, nexts, party, width), *brief.step_lines(case, width)]
@@ -241,7 +237,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
-        """Return what the policy holds against what was done, and which duties were not met by `today`."""
+        """Render the compliance problems as of `today`."""
         local, width = self.local, self.width
         issuer = case.opening["issuer"]
         lines = [*_heading(case, local, width), ""]
@@ -271,7 +267,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
-        """Return what was recorded last, and what the policy holds against it at once."""
+        """Render the latest entry and any compliance problems that it causes."""
         width = self.width
         event = case.log[-1]
         lines = filled(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
@@ -294,7 +290,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def rehearsal(self, one: Rehearsed) -> str:
-        """Return what the policy allows to happen to a deployment, before anything breaks."""
+        """Render the possible outcomes of a case."""
         width = self.width
         packs, issuer = sources_of(one.verdict, *one.others), one.verdict.issuer
         found = one.rehearsal
@@ -340,7 +336,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
-        """Return what the trials of each environment decide."""
+        """Render the trial result for each environment."""
         local, width = self.local, self.width
         lines = [*_heading(case, local, width), *filled(f"goal: {goal_words(case.ledger.goal)}", width, 0, 2)]
         lines += filled(together(found), width, 0, 2)
@@ -365,7 +361,7 @@ class Report:
         return "\n".join(line for text in lines for line in filled(text, width, 0, 2)) + "\n"
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
-        """Return whether a case is whole."""
+        """Render the result of verifying a case."""
         width = self.width
         lines: list[str] = []
         for problem in found.problems:
@@ -384,7 +380,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        """Return what the trials of a lab came to."""
+        """Render the results of a lab run."""
         width = self.width
         lines = filled(f"{printable(lab)}: trials and their output are saved in {printable(folder)}", width, 0, 2)
         if case:

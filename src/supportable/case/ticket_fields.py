@@ -1,9 +1,10 @@
-"""A case -> the fields that another ticket system has for it, as JSON to paste or to send.
+"""Exports a case as the JSON fields of another ticket system.
 
-In: a case. Out: names and values as each system documents them: ServiceNow's incident (`state` On Hold with a reason while another party
-works, `correlation_id` for the other vendor's number), Zammad's ticket (no state means "with another vendor", and no field is for a foreign
-number), and a request of Jira Service Management, whose states are each project's own. TSANet Connect's request is in the packet.
-Texts are cut to the length of each field; docs/tickets.md has the limits and their sources.
+ServiceNow: an incident that is On Hold while another party works, with the other vendor's ticket in `correlation_id`. Zammad has no state
+or field for another vendor. Jira Service Management has project-specific states, so none is set. The request for TSANet Connect is part of
+the packet.
+
+Text is truncated to each field's limit; docs/tickets.md lists the limits and their sources.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from supportable.errors import UsageError
 from supportable.policy.clauses import VENDORS
 
 Own = Mapping[str, str]
-"""What only the owner of a ticket system knows, by the names in `System.needs`."""
+"""Site-specific values, keyed by the names in `System.needs`."""
 
 _DESCRIPTION_MOST, _ENTRY_MOST = 32_767, 2_000
 _LEFT_OUT = "(earlier entries are omitted)"
@@ -32,7 +33,7 @@ def _title(case: CaseFile, most: int) -> str:
 
 
 def _description(case: CaseFile) -> str:
-    """Return how the case stands, and as many of its latest entries as there is room for."""
+    """Return the status of a case and as many of its latest entries as fit."""
     step = case.next_step()
     lines = [told(case), known_so_far(case), f"Next, {party_name(step.party)}: {step.words}" if step is not None else ""]
     gone = struck(case.log) | {event.number for event in case.log if event.kind == "corrected"}
@@ -73,7 +74,7 @@ def _service_now(case: CaseFile, _own: Own) -> dict[str, Any]:
 
 def _zammad(case: CaseFile, own: Own) -> dict[str, Any]:
     step, number, title = case.next_step(), _number(case), _title(case, 250)
-    # A reminder needs its day.
+    # A reminder needs a date.
     waits = step is not None and step.party != "support-provider" and step.until
     # `customer` must name a user who exists; with `guess:` Zammad finds or creates the user of an address.
     customer = {"customer_id": f"guess:{own['customer']}"} if "@" in own["customer"] else {"customer": own["customer"]}
@@ -95,7 +96,7 @@ def _jira(case: CaseFile, own: Own) -> dict[str, Any]:
 
 
 class System(NamedTuple):
-    """A ticket system; `needs` are the values without which it refuses a ticket, each with what it is."""
+    """A ticket system. `needs` maps its required site-specific values to their descriptions."""
 
     name: str
     fields: Callable[[CaseFile, Own], dict[str, Any]]
@@ -110,7 +111,7 @@ SYSTEMS = {
 
 
 def document(case: CaseFile, system: str, own: Own) -> str:
-    """Return the fields of a system as JSON. What it needs and `own` lacks is left empty."""
+    """Return the fields for a system as JSON. Required values that are missing from `own` are left empty."""
     chosen = SYSTEMS[system]
     for other in SYSTEMS.values():
         for name, what in other.needs.items():

@@ -1,6 +1,6 @@
-"""What every report about cases says in words: parties, events, the state of a case, decisions on trials; formats only dress it.
+"""Wording shared by all case reports: parties, events, case status and trial results.
 
-In: what `casework` hands over. Out: sentences with the control characters of evidence and of people's words escaped.
+Control characters in evidence and typed text are escaped.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from supportable.trials.decision import Decision, Goal, compare
 from supportable.verdict.judge import Verdict
 
 Local = Callable[[str], str]
-"""A UTC time of the log -> the reader's own time zone, in words."""
+"""Formats a UTC log time in the reader's time zone."""
 
 
 MODAL = {
@@ -42,7 +42,7 @@ MODAL = {
 
 
 def party_name(party: str, issuer: str = "", component: Component = CLUSTER_SERVICE) -> str:
-    """Return a party in words; the maker of a component by its name.
+    """Return the display name of a party. A component's vendor is shown by name.
 
     >>> party_name("support-provider", "microsoft")
     'support provider (Microsoft)'
@@ -54,7 +54,7 @@ def party_name(party: str, issuer: str = "", component: Component = CLUSTER_SERV
 
 
 def the_party(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -> str:
-    """Return a party as a sentence names it.
+    """Return a party's name for use in a sentence.
 
     >>> the_party("support-provider", "microsoft"), the_party("customer", "microsoft"), the_party("cluster-vendor", "microsoft")
     ('Microsoft', 'the customer', 'the vendor of the cluster service')
@@ -65,7 +65,7 @@ def the_party(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -
 
 
 def duty_words(clause: Clause, component: Component) -> str:
-    """Return what a duty says of its party, to follow its name: the act with its verb, or else the clause's own sentence."""
+    """Return the predicate of a duty sentence: the modal verb and action, or else the clause's own sentence."""
     return printable(f"{MODAL[clause.modality]} {act_words(clause.act, component)}") if clause.act in ACTS else clause.says.rstrip(".")
 
 
@@ -77,7 +77,7 @@ def duty_sentence(clause: Clause, issuer: str, component: Component) -> str:
 
 
 def replaced_note(clause: Clause, pack: Pack | None, as_of: str) -> str:
-    """Return the warning that belongs to a duty whose text was replaced by that day, else ""."""
+    """Return a warning if the text of a duty had been replaced by `as_of`, or else ""."""
     replaced = pack.document(clause.citation.document).replaced if pack is not None else ""
     if pack is None or not replaced or replaced > as_of:
         return ""
@@ -131,7 +131,7 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
 
 
 def come_to(case: CaseFile) -> Iterator[tuple[str, str, int]]:
-    """Yield what is recorded of each part of the state, in words, with the event that last set it (0 for none)."""
+    """Yield the label and value of each part of the state, with the event that last set it (0 for none)."""
     return ((what, said, case.ledger.shown.get(name, 0)) for name, what, said in _state_parts(case))
 
 
@@ -253,7 +253,7 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
 
 
 def silent_parties(case: CaseFile, nexts: Sequence[Next], party: str = "") -> tuple[str, ...]:
-    """Return the customer and the maker of the case's component, where no document among the policies gives them a duty."""
+    """Return the customer and the component's vendor if no known policy gives them a duty."""
     speaking = {one.party for one in nexts}
     maker = () if case.component == CLUSTER_SERVICE and not is_third_party_cluster(case.deployment) else (case.component.party,)
     return tuple(name for name in ("customer", *maker) if name not in speaking and party in ("", name))
@@ -266,7 +266,7 @@ def goal_words(goal: Goal) -> str:
 
 
 def decided(environment: Environment, decision: Decision) -> Iterator[str]:
-    """Yield what the trials of an environment decide, a sentence each, the decision first."""
+    """Yield sentences that describe the trial result for an environment, starting with the conclusion."""
     goal, count = decision.goal, decision.count
     yield {
         "reproduced": "reproduced",
@@ -292,7 +292,7 @@ def decided(environment: Environment, decision: Decision) -> Iterator[str]:
 
 
 SUPPOSED_MOST = 3
-"""How many things that were taken for ordinary are named; `check` names them all."""
+"""The maximum number of assumptions shown. `check` lists them all."""
 
 
 def _as_reference(environment: Environment) -> Iterator[str]:
@@ -310,7 +310,7 @@ def _as_reference(environment: Environment) -> Iterator[str]:
 
 
 def known_so_far(case: CaseFile) -> str:
-    """Return what was recorded that says anything, in one line."""
+    """Summarise the recorded findings in one line."""
     at_first = State()
     return "; ".join(
         f"{what}: {said}"
@@ -320,12 +320,12 @@ def known_so_far(case: CaseFile) -> str:
 
 
 def provider_name(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -> str:
-    """Return a party as people call it: the provider and the maker of a component by their names."""
+    """Return the display name of a party, using the vendor's name for the provider too."""
     return issuer_name(issuer) if party == PROVIDER else party_name(party, "", component)
 
 
 def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
-    """Return for each clause of which it is not known whether it applies the facts that would tell."""
+    """For each clause that may or may not apply, return the missing facts."""
     return {
         finding.clause.id: tuple(slot_name(read.field, read.item) for read in finding.missing)
         for finding in verdict.findings
@@ -337,7 +337,7 @@ WANTING = {"record": "first record", "against": "not until", "missing": "the rul
 
 
 def wanting(standing: Standing, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
-    """Yield what keeps a duty from being in force, each with its kind in `WANTING`."""
+    """Yield the reasons why a duty is not in effect, each with its key in `WANTING`."""
     for name, truth in standing.lacking:
         kind, words = ("record", CONDITION_OF[name].record) if truth is UNKNOWN else ("against", CASE_CONDITIONS[name])
         yield kind, printable(standing.component.fill(words))
@@ -351,7 +351,7 @@ def ended_by(standing: Standing) -> str:
 
 
 def together(found: Sequence[tuple[Environment, Decision]]) -> str:
-    """Return what the decisions for the subject and the reference mean together, "" unless there are both."""
+    """Compare the results of the subject and the reference. Return "" unless both exist."""
     roles = {environment.role: decision for environment, decision in found}
     return compare(roles["subject"], roles["reference"]) if {"subject", "reference"} <= roles.keys() else ""
 

@@ -1,7 +1,6 @@
-"""`supportable case`: arguments -> one call of `casework` -> text and exit code.
+"""The `supportable case` commands that open, show, verify and transfer cases.
 
-In: words somebody typed. Out: text on standard output, or a `SupportableError` with one sentence. Times are given and shown in the local
-time zone, and kept as UTC.
+Times are entered and shown in the local time zone, and stored in UTC.
 """
 
 from __future__ import annotations
@@ -49,7 +48,7 @@ from supportable.policy.clauses import PARTIES
 from supportable.policy.question import Question
 
 _PATH = re.compile(r"^\S*[/\\]|\.[A-Za-z]{2,5}$")
-"""A folder at the start, or the ending of a file."""
+"""Matches text that starts with a folder or ends with a file extension."""
 
 
 def commands() -> Mapping[str, Command]:
@@ -96,7 +95,7 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
     case_entries.kind_arguments(parser)
     judging_arguments(parser)
     entry_arguments(parser)
-    # Several paths, and nothing else in free words.
+    # The positional arguments are paths, so trailing words must not be joined into one text.
     parser.set_defaults(words_last=False)
 
 
@@ -132,11 +131,11 @@ def _open(options: argparse.Namespace) -> int:
 
 
 def _described(given: list[str], question: Question) -> Reading | None:
-    """Return the system that the arguments describe in words, `None` where they are meant as paths."""
+    """Parse the arguments as a description of a system. Return `None` if they look like paths."""
     text = " ".join(given)
     if " " not in text or any(os.path.lexists(one) or _PATH.search(one) for one in given):
         return None
-    # Imported here because reading words costs time that a case from files need not spend.
+    # Imported late, because the parser is slow to load and cases opened from files do not need it.
     from supportable.ask.described import reading_of_words
 
     reading = reading_of_words(text, question)
@@ -173,7 +172,7 @@ def _list(options: argparse.Namespace) -> int:
 
 
 def _shown_place(options: argparse.Namespace) -> str:
-    # The password of a URL is nobody's business.
+    # Never show the password in a URL.
     where = where_kept(options)
     scheme, separator, rest = where.partition("://")
     return f"{scheme}://{rest.rpartition('@')[2]}" if separator else f"`{where}`"

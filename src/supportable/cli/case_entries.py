@@ -1,7 +1,4 @@
-"""The commands that add an entry to a case: what was tried, done, asked, answered, corrected, or found anew.
-
-In: arguments. Out: one entry, and what the policy holds against it at once, with what is next.
-"""
+"""The `supportable case` commands that add an entry. Each prints any compliance problems and the next step."""
 
 from __future__ import annotations
 
@@ -77,7 +74,7 @@ def _by_argument(parser: argparse.ArgumentParser) -> None:
 
 
 def _add(options: argparse.Namespace, entry: Entry, at: str) -> int:
-    """Add an entry with its person and files, and say what the policy holds against it at once."""
+    """Add an entry with its author and attachments, and print the result."""
     files, contents = evidence.kept_files(options.files)
     with open_store(options) as store:
         case = casework.add(store, load(store, options), entry, at, contents, Beside(person(options.person), files))
@@ -121,7 +118,7 @@ def _record(options: argparse.Namespace) -> int:
     when = moment(options.at, at)
     details = {"text": options.text, **_details(options, when)}
     if options.what == "deadline" and details["act"] not in ACTS:
-        # What is no act of the policy is something to ask for.
+        # A deadline for anything other than a known action is a request.
         return _add(options, Ask(details["party"], _with_text(details["act"], options), options.by, when, details["until"]), at)
     return _add(options, Record(options.what, options.by, when, details), at)
 
@@ -169,7 +166,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
 
 
 def _due(text: str, when: str, *, ahead: bool = False) -> str:
-    """Return the day by which something is due, "" for none; one that is over is pointed out, or refused where it must lie `ahead`."""
+    """Parse a due date ("" for none). A past date causes a warning, or an error if it must be `ahead`."""
     agreed = local_time(when)[:10]
     until = day_typed(text, date.fromisoformat(today())) if text else ""
     if until and until < agreed:
@@ -347,7 +344,7 @@ def _component_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def kind_arguments(parser: argparse.ArgumentParser) -> None:
-    """Take what a product is that the packs do not know."""
+    """Add the options that describe a product unknown to the packs."""
     parser.add_argument("--kind", metavar="KIND", default="", help="the kind of an unrecognised product: antivirus, storage-software, ...")
     parser.add_argument("--maker", metavar="NAME", default="", help="the vendor of that product")
 

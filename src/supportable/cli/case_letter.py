@@ -1,4 +1,4 @@
-"""The commands that write a case up for somebody else. Nothing is sent."""
+"""The `supportable case` commands that write letters and ticket fields. Nothing is sent."""
 
 from __future__ import annotations
 

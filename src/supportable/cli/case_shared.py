@@ -1,7 +1,4 @@
-"""What the commands about cases share: where cases are kept, who writes, when something happened, and the reports.
-
-In: arguments and the environment. Out: an open store, a case, a report. Times are given and shown in the local time zone, and kept as UTC.
-"""
+"""Arguments and helpers shared by the commands for cases: the store, the author, times and report formats."""
 
 from __future__ import annotations
 
@@ -27,7 +24,7 @@ PLAIN = ("text", "json")
 
 
 def store_arguments(parser: argparse.ArgumentParser, formats: Sequence[str] = FORMATS) -> None:
-    """Take where cases are kept, and the format."""
+    """Add `--store` and `--format`."""
     parser.add_argument(
         "--store",
         metavar="PLACE",
@@ -37,27 +34,27 @@ def store_arguments(parser: argparse.ArgumentParser, formats: Sequence[str] = FO
 
 
 def format_argument(parser: argparse.ArgumentParser, formats: Sequence[str] = FORMATS) -> None:
-    """Take one of the formats that a command has."""
+    """Add `--format`."""
     parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(formats)} (default: text)")
     parser.set_defaults(formats=tuple(formats))
 
 
 def case_arguments(parser: argparse.ArgumentParser) -> None:
-    """Take a case."""
+    """Add the case id, `--component`, `--store` and `--format`."""
     parser.add_argument("case", metavar="CASE", help="the id of a case; `supportable case list` lists them")
     component_argument(parser)
     store_arguments(parser)
 
 
 def component_argument(parser: argparse.ArgumentParser) -> None:
-    """Take the third-party component that a command is about."""
+    """Add `--component`."""
     parser.add_argument(
         "--component", metavar="NAME", default="", help="the third-party component, by product, maker or kind (default: the suspected one)"
     )
 
 
 def entry_arguments(parser: argparse.ArgumentParser, files: str = "--file") -> None:
-    """Take what every entry of a case may have: when it happened, who makes it, and files."""
+    """Add the options common to all entries: time, author and attachments."""
     parser.add_argument("--at", metavar="TIME", help="when it happened, in local time: 14:30, `yesterday`, 2026-11-25T15:30 (default: now)")
     parser.add_argument("--person", metavar="NAME", help="the author of this entry (default: SUPPORTABLE_PERSON, or your user name)")
     parser.add_argument(
@@ -74,7 +71,7 @@ def entry_arguments(parser: argparse.ArgumentParser, files: str = "--file") -> N
 
 
 def word(typed: str) -> str:
-    """Return a word of a fixed list as the list writes it.
+    """Normalise a typed choice to lower case with hyphens.
 
     >>> word("Not resolved")
     'not-resolved'
@@ -83,36 +80,36 @@ def word(typed: str) -> str:
 
 
 def person(given: str | None) -> str:
-    """Return who makes an entry."""
+    """Return the author of an entry."""
     if given is not None:
         return given
     return next((os.environ[name] for name in ("SUPPORTABLE_PERSON", "USER", "LOGNAME", "USERNAME") if os.environ.get(name)), "")
 
 
 def judging_arguments(parser: argparse.ArgumentParser) -> None:
-    """Take whose policy is to judge, and for which day."""
+    """Add the options that select the vendor, the policies and the dates."""
     parser.add_argument("--issuer", type=named.issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
     question_arguments(parser)
 
 
 def now() -> str:
-    """Return the time in UTC, as logs write it."""
+    """Return the current time in the log's UTC format."""
     return datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def moment(given: str | None, now: str) -> str:
-    """Return when something happened, as logs write it."""
+    """Convert `--at` to the log's UTC format, defaulting to `now`."""
     return now if given is None else moment_typed(given, datetime.now().astimezone())
 
 
 def where_kept(options: argparse.Namespace) -> str:
-    """Return where the cases of a command are kept."""
+    """Return the location of the case store."""
     return options.store or casework.default_store({"SUPPORTABLE_STORE": settings().store, **os.environ})
 
 
 @contextmanager
 def open_store(options: argparse.Namespace) -> Iterator[casework.CaseStore]:
-    """Open the place where cases are kept, for as long as the block lasts."""
+    """Open the case store for the duration of the block."""
     one_of(options.format, options.formats, "format of this command")
     store = casework.store_at(where_kept(options))
     try:
@@ -122,7 +119,7 @@ def open_store(options: argparse.Namespace) -> Iterator[casework.CaseStore]:
 
 
 def cache() -> Path | None:
-    """Return where compiled packs are kept."""
+    """Return the cache folder for compiled packs."""
     return cache_folder(os.environ)
 
 

@@ -1,7 +1,4 @@
-"""`supportable reproduce`: arguments -> one call of `case/reproduction` -> text and exit code.
-
-In: words somebody typed. Out: text on standard output; how far the trials are goes to standard error, on a terminal only.
-"""
+"""The `supportable reproduce` commands. Progress goes to standard error, and only on a terminal."""
 
 from __future__ import annotations
 
@@ -91,7 +88,7 @@ def _run(options: argparse.Namespace) -> int:
 
 
 def _show(far: reproduction.Progress) -> None:
-    """Say how far the trials are; a sentence for the reader stays, also where there is no terminal."""
+    """Show the progress bar. Warnings are printed even without a terminal."""
     if far.sentence:
         remark(f"{far.environment}: {far.sentence}")
     done = 20 * far.finished // max(1, far.at_most)

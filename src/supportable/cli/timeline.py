@@ -1,7 +1,4 @@
-"""`supportable timeline`: arguments -> one call of `timeline/make` -> text and exit code.
-
-In: words somebody typed. Out: text on standard output, and the files named with `-o`.
-"""
+"""The `supportable timeline` command."""
 
 from __future__ import annotations
 
@@ -42,7 +39,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(options: argparse.Namespace) -> int:
-    """Tell the level of one deployment over time."""
+    """Print the support timeline of one deployment, and write the requested files."""
     from supportable.files.save import save_text
     from supportable.timeline import make
     from supportable.verdict.spans import EACH_DAY

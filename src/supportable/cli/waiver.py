@@ -1,7 +1,4 @@
-"""`supportable waiver ...`: arguments -> one call of `waivers/why_not` -> text and exit code.
-
-In: words somebody typed. Out: the letter on standard output, or in the file named with `-o`; what else is in the way on standard error.
-"""
+"""The `supportable waiver` commands. The letter goes to standard output or a file, other blocking rules to standard error."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""`supportable explain --why-not LEVEL PATH...`: arguments -> one call of `waivers/why_not` -> text and exit code.
-
-In: words somebody typed. Out: text on standard output. Exit codes: 0 it was answered, or the level is met; 3 no document says anything.
-"""
+"""`supportable explain --why-not LEVEL PATH...`. Exits with 3 if no document covers the deployment, and otherwise with 0."""
 
 from __future__ import annotations
 
@@ -22,7 +19,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(options: argparse.Namespace) -> int:
-    """Tell which other readings would do."""
+    """Print the rule changes that would reach the level."""
     from supportable.policy.clauses import Level
     from supportable.waivers import why_not
 

@@ -1,6 +1,6 @@
-"""Evidence, and packs with all their dates -> the answer of `check` over time, and the strict levels; each worked out when it is read.
+"""Computes, lazily, the answers of `check` over time and each vendor's level without assumptions.
 
-The answer changes on days on which no strict level does, as when extended updates are no longer sold.
+The answer can change on dates when no vendor's level does, for example when extended updates are no longer sold.
 """
 
 from __future__ import annotations
@@ -23,19 +23,19 @@ from supportable.verdict.waivers import status_of
 
 
 class Period(NamedTuple):
-    """Days with one status and the same findings; `None` where nobody asked for a first day, or for a last one."""
+    """Consecutive dates with the same status and findings. `first` and `last` are `None` for an open end."""
 
     first: str | None
     last: str | None
     answer: Answer
 
     def has(self, day: str) -> bool:
-        """Whether a day is one of these."""
+        """Whether the period contains a date."""
         return (self.first or day) <= day <= (self.last or day)
 
 
 class OverTime:
-    """What a report is made of. `today` is the judgement of `check`; it has no answer where only some documents were asked."""
+    """The data for a timeline report. `today` is the result of `check`; it has no answer if limited to certain documents."""
 
     def __init__(self, reading: Reading, packs: Sequence[PackDays], asked: DaysAsked, today: Judgement) -> None:
         self.reading, self.asked, self.today = reading, asked, today
@@ -44,31 +44,31 @@ class OverTime:
 
     @cached_property
     def strict(self) -> Timeline:
-        """The strict levels by issuer."""
+        """Each vendor's levels without assumptions."""
         found = timeline_by(self.reading.deployment, self._packs, self.asked, self.reading.waivers)
         return found._replace(read=self.reading.read, unread=self.reading.unread)
 
     @property
     def speaks(self) -> bool:
-        """Whether any document says anything on a day that was asked about."""
+        """Whether any document covers the deployment in the requested range."""
         speaks_today = self.asked.has(self.asked.as_of) and any(verdict.applies for verdict in self.today.verdicts)
         return speaks_today or any(course.speaks for course in self.strict.courses)
 
     @cached_property
     def periods(self) -> tuple[Period, ...]:
-        """The answers from the first day that is asked about to the last; none where no document ever speaks."""
+        """The periods of the whole requested range, or none if no document ever applies."""
         return self._periods(self.asked.since)
 
     @cached_property
     def coming(self) -> tuple[Period, ...]:
-        """The answers from today on; all of them where the question names a first day, or is about the past alone."""
+        """The periods from today on. All periods if a start date was given or the range excludes today."""
         if self.asked.since is not None or not self.asked.has(self.asked.as_of):
             return self.periods
         return self._periods(self.asked.as_of)
 
     @property
     def now(self) -> Period | None:
-        """The period of the day that is "now", where that was asked about."""
+        """The period that contains "now", if it is in the requested range."""
         return next((period for period in self.periods if period.has(self.asked.as_of)), None)
 
     def _periods(self, first: str | None) -> tuple[Period, ...]:
@@ -87,7 +87,7 @@ class OverTime:
 
     @cached_property
     def _heard(self) -> list[PackDays]:
-        """The packs that can change the answer: those of involved issuers, of a user's own, and those that speak of a stated topic."""
+        """The packs that can change the answer: those of involved vendors, the user's own, and those that cover a stated topic."""
         issuers = {*(self.today.answer.involved if self.today.answer else ())}
         issuers |= {pack.whole.issuer for pack in self._packs if any(clause.part_of for clause in pack.whole.clauses)}
         return [pack for pack in self._packs if pack.whole.issuer in issuers or pack.whole.issuer not in involved_issuers()]
@@ -111,6 +111,6 @@ class OverTime:
 
 
 def gist(answer: Answer) -> object:
-    """Return what two days must have in common to be one period."""
+    """Return the parts of an answer that must be equal for two dates to share a period."""
     findings, waived = {(one.text, one.unless) for one in answer.findings}, {one.clause for one in answer.fine if one.by_waiver}
     return answer.status, bool(answer.conditions), findings, waived, set(answer.not_covered)

@@ -1,7 +1,6 @@
-"""A timeline -> one HTML page that stands alone: the answer over time with a picture, then the same for each issuer's strict level.
+"""Renders a timeline as a self-contained HTML page, with a chart of the answers and one for each vendor.
 
-In: `OverTime`. Out: the page, by the template and the rules of `pages`; patterns are those of the pages of fleets. What one
-would get wrong: nothing is shown by colour alone, and no style stands in an attribute, because the page's policy allows none.
+Colour is never the only cue. Style attributes are not used, because the page's Content Security Policy forbids them.
 """
 
 from __future__ import annotations
@@ -46,7 +45,7 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 
 
 def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
-    """Return the page. The time before today is folded away unless the `past` is asked for, the strict levels unless `full`."""
+    """Return the page. Past periods are collapsed unless `past` is set, and the vendors' levels unless `full` is."""
     found, today = whole.strict, whole.asked.as_of
     periods = whole.periods if past else whole.coming
     earlier = [period for period in whole.periods if (period.first or "") < (periods[0].first or "")]
@@ -74,6 +73,6 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
 
 
 def _states(course: Course) -> list[str]:
-    """Return the states that a course has, best first."""
+    """Return the states that occur in a vendor's timeline, best first."""
     found = {state(one.verdict) for one in course.spans}
     return [one for one in (*LANES, "undecided", "silent") if one in found]

@@ -1,8 +1,7 @@
-"""The days on which the answer about a deployment changes -> an iCalendar file (RFC 5545), one all-day event a day.
+"""Renders a timeline as an iCalendar file (RFC 5545), with one all-day event per change.
 
-In: `OverTime`. Out: the file as text, lines ended by CRLF. What one would get wrong: a calendar program knows an event again by its
-UID, so it is made of the deployment and the day alone; DTSTAMP is the day up to which publications count, or the day that is "now",
-never the clock.
+Calendar programs match events by UID, so it depends only on the deployment and the date. DTSTAMP is the date of the policy data, never the
+current time, so that the output is reproducible.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ PRODUCT = "-//supportable//timeline//EN"
 
 
 def render(whole: OverTime, *, full: bool = False) -> str:
-    """Return the calendar; where nothing changes it holds one journal entry that says so, because a calendar must hold something."""
+    """Return the calendar. Without changes it has one journal entry that says so, because a calendar must not be empty."""
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:

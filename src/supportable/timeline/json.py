@@ -1,7 +1,6 @@
-"""A timeline -> JSON, schema `supportable/timeline/1` (`schemas/timeline.json`); the same timeline gives the same bytes.
+"""Renders a timeline as deterministic JSON (schema `supportable/timeline/1`, in `schema.json`).
 
-In: `OverTime`. Out: one JSON document. What one would get wrong: `from` and `until` of a span are `null` where nobody asked for a
-first or a last day; a span without an `until` holds as far as anything is known, and no further.
+`from` and `until` are `null` for an open end. A span without `until` is valid only as far as anything is known.
 """
 
 from __future__ import annotations

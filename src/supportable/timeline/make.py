@@ -1,7 +1,4 @@
-"""The use case of a timeline: evidence and packs with all their dates -> what is told of one deployment over time, in a format.
-
-In: paths, and the days that are asked about. Out: `OverTime`, and texts. Waivers among the evidence count on the days they cover.
-"""
+"""Builds the timeline of one deployment and renders it. Waivers in the evidence apply on the dates that they cover."""
 
 from __future__ import annotations
 
@@ -25,12 +22,12 @@ FORMATS = ("text", "json", "html", "ics")
 def timeline_of(
     paths: Sequence[Path | str] | Reading, question: Question, *, since: str | None = None, until: str | None = None
 ) -> OverTime:
-    """Judge evidence, which is read unless it was, on every day on which anything may change, from the first day asked for to the last."""
+    """Return the timeline for paths or for evidence that is already read, optionally limited to a date range."""
     whole = whole_packs(question.packs, question.documents, question.cache)
     asked = DaysAsked(as_of=question.as_of, known=question.known, since=since, until=until)
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     deployment, today = reading.deployment, question._replace(known=asked.known_on(asked.as_of))
-    # A waiver may be for any clause, so with one no pack stays closed.
+    # A waiver may refer to any clause, so all packs must be loaded if there is one.
     compiled = compiled_packs(today, None if reading.waivers else deployment)
     judgement = judge_prepared(with_packs(reading, compiled, today), today)
     if judgement.answer is None and not question.documents:
@@ -41,9 +38,9 @@ def timeline_of(
 
 
 def render(found: OverTime, form: str, width: int = 80, *, full: bool = False, past: bool = False) -> str:
-    """Return a timeline in one of `FORMATS`; text and the calendar have the strict levels only where `full`, or without answers.
+    """Render a timeline in one of `FORMATS`. Text and calendar show vendors' levels only with `full`, or if there are no answers.
 
-    Text and HTML begin today, unless the `past` is asked for: also by `full`, and by judging each day as it was known then.
+    Text and HTML start today, unless `past` or `full` is set or the policy data is `each-day`.
     """
     module = import_module(f"supportable.timeline.{form}")
     past = past or full or found.asked.known == EACH_DAY

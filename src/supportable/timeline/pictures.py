@@ -1,8 +1,7 @@
-"""One course of a timeline -> where the parts of its picture stand: a lane a level, a span over the lanes between its two ends.
+"""Lays out timeline charts: one lane per level, with each span covering the lanes between its best and worst level.
 
-In: a `Course` and the days of the picture. Out: places in per cent of the room there is, as texts (`fleet_pictures`). What one
-would get wrong: the picture is wider than the known dates on both sides, and what lies after the last of them is drawn paler, because
-nothing is known there.
+Positions are percentages, as strings. A chart extends beyond the known dates on both sides, and the time after the last known date is drawn
+lighter.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ from supportable.verdict.spans import Course, Timeline
 LANES = ("full", "limited", "unsupported")
 _LANES_OF = {SUPPORTED: LANES[:1], LIMITED: LANES[1:2], NOT_SUPPORTED: LANES[2:], OPEN: LANES, NOT_COVERED: LANES}
 _NARROWEST = 600
-"""Thousandths of one per cent: a span of a few days among twenty years is still seen."""
+"""The minimum band width in thousandths of a per cent, so that a few days in twenty years remain visible."""
 
 
 class Band(NamedTuple):
@@ -38,7 +37,7 @@ class Band(NamedTuple):
 
 
 class Mark(NamedTuple):
-    """The day of a turn, its number in the list, and how seldom the number may be shown: 0 always, 1 where there is room, 2 never."""
+    """The marker of a change: its number in the list, its position, and when to show the number (0 always, 1 if room, 2 never)."""
 
     number: int
     at: str
@@ -46,7 +45,7 @@ class Mark(NamedTuple):
 
 
 class Picture(NamedTuple):
-    """The bands, the days of turns, the axis, the day that is "now" and the last known date, both empty where they lie outside."""
+    """The bands, change markers and axis, and the positions of "now" and the last known date (empty if out of range)."""
 
     bands: tuple[Band, ...]
     marks: tuple[Mark, ...]
@@ -67,7 +66,7 @@ class _Stretch(NamedTuple):
 
 
 def picture_of_answers(periods: Sequence[Period], found: Timeline) -> Picture | None:
-    """Return the picture of answers, from their first day or first change to the last; `None` where nothing changes."""
+    """Return the chart of the answers, or `None` if nothing changes."""
     if len(periods) < 2:
         return None
     asked = found.asked._replace(since=periods[0].first)
@@ -80,7 +79,7 @@ def picture_of_answers(periods: Sequence[Period], found: Timeline) -> Picture | 
 
 
 def picture(course: Course, found: Timeline) -> Picture | None:
-    """Return the picture of a course; `None` where no date is known and none was asked for."""
+    """Return the chart for one vendor, or `None` if there are no dates to show."""
     if found.first is None or found.last is None:
         return None
     stretches = [_Stretch(first=one.first, last=one.last, state=state(one.verdict), lanes=_lanes(one.verdict)) for one in course.spans]
@@ -127,7 +126,7 @@ def _drawn(stretches: Sequence[_Stretch], found: Timeline, last_known: str | Non
 
 
 def _room(found: Timeline) -> tuple[str, str]:
-    """Return the days at both edges: those asked for, or somewhat more than the known dates."""
+    """Return the date range of the chart: the requested one, or the known dates plus a margin."""
     assert found.first is not None and found.last is not None
     known = (date.fromisoformat(found.last) - date.fromisoformat(found.first)).days
     margin = max(60, known // 12)

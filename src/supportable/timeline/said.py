@@ -1,6 +1,6 @@
-"""The answers over time -> what a person reads of them, in every format.
+"""Describes the periods of a timeline, for all formats. The text is printable but not escaped.
 
-In: `OverTime`. Out: texts, printable and not yet escaped. What one would get wrong: a matter is said where it begins.
+A problem is listed in the period in which it starts.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ _STATUS = {
 
 
 class SaidPeriod(NamedTuple):
-    """A period: its first day, its days and status in words, its state in pictures, and what is new in it, each with its document."""
+    """A period in words: its dates, status, chart state, and changes with their source documents."""
 
     first: str | None
     days: str
@@ -44,7 +44,7 @@ class SaidPeriod(NamedTuple):
 
 
 def asked_for(found: OverTime) -> str:
-    """Return the day that is "now", and by what was known when."""
+    """Describe the date treated as "now" and the date of the policy data."""
     asked = found.asked
     if asked.known == EACH_DAY:
         return f"{day_in_words(asked.as_of)}; each date uses the policy data available at that time"
@@ -52,7 +52,7 @@ def asked_for(found: OverTime) -> str:
 
 
 def said_periods(periods: Sequence[Period], today: str) -> list[SaidPeriod]:
-    """Return periods that follow each other, in words."""
+    """Describe consecutive periods."""
     return [
         SaidPeriod(
             first=period.first,
@@ -94,7 +94,7 @@ def _deciding(answer: Answer) -> list[Problem]:
 
 
 def _news(answer: Answer, before: Answer | None) -> Iterator[tuple[str, str]]:
-    """Yield the reason for the status first, even where it is not new; then what else is new, and what is over."""
+    """Yield the reason for the status, even if it is not new, then other new problems, then those that ended."""
     old = {finding.text: finding for finding in before.findings} if before is not None else {}
     deciding = _deciding(answer)
     # Each vendor that the status names gets a reason.

@@ -1,7 +1,4 @@
-"""A timeline -> text for a terminal: the answer now and over time; in full each issuer's spans, with what lies between them.
-
-In: `OverTime` and a width. Out: lines of at most that width. What one would get wrong: a turn stands between the spans it divides.
-"""
+"""Renders a timeline as text: the answers over time and, with `full`, each vendor's spans and the changes between them."""
 
 from __future__ import annotations
 
@@ -60,7 +57,7 @@ def _strict(found: Timeline, width: int) -> str:
 
 
 def judged(course: Course) -> str:
-    """Return what an issuer's course was judged by, and where the turns are."""
+    """Summarise the rules behind a vendor's timeline and its number of changes."""
     by = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
     return f"{by}; the result changes on {counted(len(course.turns), 'date')}"
 

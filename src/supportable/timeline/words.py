@@ -1,7 +1,6 @@
-"""How the spans, the turns and the causes of a timeline read in every format.
+"""Describes a vendor's spans, changes and their causes, for all formats.
 
-In: values of `verdict/spans.py` and `verdict/turning_points.py`. Out: sentences and parts of sentences. What one would get wrong: causes
-that rest on the same events are told together, because a document that is published brings all its clauses at once.
+Causes with the same events are grouped, because publishing a document introduces all its clauses at once.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ NOT_SO = "the status may still change"
 
 
 class HappeningLines(NamedTuple):
-    """Something that happened, where it stands (a quotation where literal words are known, and a place), and the clauses that it moved."""
+    """The events behind a change, their quotation (if the exact words are known) and location, and the affected clauses."""
 
     happened: tuple[str, ...]
     quote: str
@@ -32,7 +31,7 @@ class HappeningLines(NamedTuple):
 
 
 def heading(found: Timeline) -> str:
-    """Return what is told, and by what was known when."""
+    """Return the title, with the date of the policy data."""
     name = printable(found.deployment.name)
     if found.asked.known == EACH_DAY:
         return f"{name} over time, using the policy data available on each date"
@@ -40,7 +39,7 @@ def heading(found: Timeline) -> str:
 
 
 def days(span: Span) -> str:
-    """Return the days of a span in words."""
+    """Describe the dates of a span."""
     if span.first is None:
         return "on all dates" if span.last is None else f"before {day_in_words(day_from(span.last, 1))}"
     first = day_in_words(span.first)
@@ -48,7 +47,7 @@ def days(span: Span) -> str:
 
 
 def level(verdict: Verdict) -> str:
-    """Return the answer of a span, with the issuer's words for it."""
+    """Describe the level of a span, with the vendor's term for it."""
     if not verdict.applies:
         return "not covered by any document"
     label = f"the vendor's term: {verdict.label}" if verdict.decided else verdict.label
@@ -63,13 +62,13 @@ def state(verdict: Verdict) -> str:
 
 
 def remark(course: Course, at: int) -> str:
-    """Return what is to be said of a turn whose level is the same on both sides; empty for the others."""
+    """Return a note for a change that leaves the level the same, or else ""."""
     before, after = (course.spans[number].verdict for number in (at, at + 1))
     return "same level, but the vendor's term for it changes" if answer_for_programs(before) == answer_for_programs(after) else ""
 
 
 def now(course: Course, day: str) -> str:
-    """Return what is told of the day that is "now"; empty where it was not asked about."""
+    """Describe the level on the date treated as "now", or return "" if it is out of range."""
     span = course.on(day)
     if span is None:
         return ""
@@ -78,7 +77,7 @@ def now(course: Course, day: str) -> str:
 
 
 def silent(found: Timeline) -> str:
-    """Return which issuers say nothing on any day; empty where each says something."""
+    """Name the vendors whose documents never cover the deployment, or return ""."""
     names = [issuer_name(one.issuer) for one in found.courses if not one.speaks]
     if not names:
         return "" if found.courses else "no policy pack was checked"
@@ -86,14 +85,14 @@ def silent(found: Timeline) -> str:
 
 
 def last_known(course: Course) -> str:
-    """Return up to which day anything is known of an issuer's documents that may be about the deployment."""
+    """Describe the last date on which a vendor's relevant rules are known to change."""
     if course.last is None:
         return f"no relevant rule starts or ends in the requested period; {NOT_SO}"
     return f"no changes are known after {day_in_words(course.last)}; {NOT_SO}"
 
 
 def happenings(turn: Turn) -> tuple[HappeningLines, ...]:
-    """Return what happened on a day, each event or set of events once, with the clauses that it moved."""
+    """Group the causes of a change by their events."""
     grouped: dict[tuple[Event, ...], list[Cause]] = {}
     for cause in turn.causes:
         grouped.setdefault(cause.events, []).append(cause)
@@ -121,7 +120,7 @@ def _cited(citation: Citation, document: Document) -> Cited:
 
 
 def happened(event: Event, day: str) -> str:
-    """Return an event in words; `day` is the first day on which it shows."""
+    """Describe an event. `day` is the first date on which it has an effect."""
     since, before = day_in_words(day), day_in_words(day_from(day, -1))
     name = printable(event.name)
     through = f"; {event.through} takes precedence where it applies" if event.through else ""
@@ -141,7 +140,7 @@ def happened(event: Event, day: str) -> str:
 
 
 def moved(cause: Cause) -> str:
-    """Return what a clause said before and says after."""
+    """Describe the outcome of a clause before and after a change."""
     left, leaves = (cause.pack.tier(one).level.word for one in (cause.left, cause.leaves))
     return f"{cause.clause.id}: {_outcome(cause.before, left)} before, {_outcome(cause.after, leaves)} now"
 

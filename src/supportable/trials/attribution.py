@@ -1,12 +1,10 @@
-"""Trials in mixed environments -> the components that must be as in the subject for the issue to appear, by few trials.
+"""Finds the components that cause an issue, using few trials in mixed environments.
 
-In: in what two environments differ, and every trial so far with the configuration it was made in (the components taken from the
-subject; the others are as in the reference). Out: the causes once shown, else the configuration to try next. "Cause" is
-meant as in delta debugging (Zeller and Hildebrandt 2002): with these components of the subject the issue appears, and with
-any one of them as in the reference it does not. Another set of components may do the same.
+A configuration is the set of components taken from the subject; the others are as in the reference. "Cause" is meant as in delta debugging
+(Zeller and Hildebrandt 2002): the issue appears with these components as in the subject, and not if any one of them is as in the reference.
+Another set may have the same property.
 
-The search holds no state: it is run again from the start over the trials there are, and stops at the first
-configuration that they leave undecided.
+The search is stateless. It is replayed over the existing trials, and stops at the first configuration that they leave undecided.
 """
 
 from __future__ import annotations
@@ -26,7 +24,7 @@ Impossible = Collection[Configuration] | Callable[[Configuration], str | None]
 """Configurations that cannot be built, or a function that says why one cannot (`None`: it can)."""
 
 ABSENT = "absent"
-# Components that can only be taken away with others are tried with up to two of them; the sets grow as their number's power.
+# Inseparable components are removed in groups of at most this size, because the number of groups grows exponentially with it.
 TOGETHER_MAX = 3
 
 
@@ -41,10 +39,10 @@ class Difference(NamedTuple):
 
 @of_its_kind
 class Attributed(NamedTuple):
-    """What the trials show, or what to try next.
+    """The causes, or the configuration to try next.
 
-    `tried` has every configuration the search asked about, in that order, with its decision. `skipped` has those that cannot
-    be built, each with the reason. With a `contradiction` there is nothing to attribute, and nothing more to try.
+    `tried` has the configurations in search order, with their results. `skipped` has those that cannot be built, with the reason. A
+    `contradiction` means that no cause can be identified and the search is over.
     """
 
     causes: tuple[str, ...] | None
@@ -60,7 +58,7 @@ class Attributed(NamedTuple):
 def differences(subject: Mapping[str, str], reference: Mapping[str, str]) -> tuple[Difference, ...]:
     """Return the components that differ, by name; one that only one environment has is `absent` in the other.
 
-    Give only components about which something is known in both: one that nobody looked at would count as absent.
+    Pass only components that are known in both environments, because an unknown one would count as absent.
 
     >>> differences({"cluster": "vcs", "os": "2003"}, {"cluster": "mscs", "os": "2003", "agent": "7"})
     (Difference(component='agent', subject='absent', reference='7'), Difference(component='cluster', subject='vcs', reference='mscs'))
@@ -73,11 +71,10 @@ def differences(subject: Mapping[str, str], reference: Mapping[str, str]) -> tup
 
 
 def most_configurations(components: int, causes: int) -> int:
-    """Return how many configurations the search tries at most where more of the subject never makes the issue vanish.
+    """Return the maximum number of configurations tried, provided that no component of the subject masks the issue.
 
-    The two environments, for each cause a binary search and one test of what has been found, and for each cause but
-    the last one test without it. Where a further component can hide the issue, a cause may turn out not to be needed; the
-    search then starts again among those that are left, at most once for each cause.
+    That is the two environments, a binary search and a confirmation for each cause, and a test without each cause but the last. If a
+    component can mask the issue, a cause may prove unnecessary, and the search restarts at most once per cause.
 
     >>> most_configurations(8, 1), most_configurations(8, 2), most_configurations(64, 1)
     (6, 11, 9)
@@ -102,16 +99,15 @@ def attribute(
     goal: Goal,
     impossible: Impossible = (),
 ) -> Attributed:
-    """Say which components must be as in the subject for the issue to appear, or which configuration to try next.
+    """Return the components that cause the issue, or the configuration to try next.
 
-    The causes are found one by one. With what is known to be needed kept, a binary search over the other components, in the order
-    given, finds the shortest run of them from the left that makes the issue appear: its last one is needed. At the end each
-    cause is taken away alone once. For n components and k causes that is at most
-    `most_configurations(n, k)`, about k (log2 n + 2). Interactions need nothing special: both components are found.
+    Causes are found one at a time. With the known causes retained, a binary search finds the shortest prefix of the other components that
+    makes the issue appear; its last component is a cause. Finally each cause is removed once on its own. For n components and k causes this
+    takes at most `most_configurations(n, k)` configurations, about k (log2 n + 2). Interacting components need no special handling.
 
-    The answer is wrong with probability at most alpha + beta (`level`), for configurations whose true rate is at least `goal.rate`
-    or at most `goal.background`. It rests on trials that are independent of each other. A configuration that cannot
-    be built is stepped around; a component that can only be taken away with one or two others is tried with them.
+    The result is wrong with probability at most alpha + beta (see `level`), provided that trials are independent and each true rate is at
+    least `goal.rate` or at most `goal.background`. Configurations that cannot be built are skipped. A component that can only be removed
+    together with one or two others is tested with them.
 
     >>> stack = differences({"cluster": "vcs", "os": "2003", "storage": "a"}, {"cluster": "mscs", "os": "2008", "storage": "b"})
     >>> step = attribute(stack, [], Goal())
@@ -196,7 +192,7 @@ class _Search:
         )
 
     def contradiction(self) -> str | None:
-        """Return why there is nothing to attribute, `None` where there is."""
+        """Return the reason why no cause can be identified, or `None`."""
         if not self.names:
             return "the two environments do not differ in any component that is known"
         subject, reference = frozenset(self.names), frozenset[str]()
@@ -223,7 +219,7 @@ class _Search:
         return reason is None
 
     def appears(self, configuration: Configuration, why: str) -> bool:
-        """Look the decision up; the trials that leave it open end the replay."""
+        """Return whether the issue is reproduced. Raise `_Undecided`, ending the replay, if more trials are needed."""
         if configuration not in self.tried:
             self.tried[configuration] = decide(self.made.get(configuration, ()), level(self.goal, len(self.tried) + 1))
         outcome = self.tried[configuration].outcome
@@ -232,7 +228,7 @@ class _Search:
         return outcome == REPRODUCED
 
     def smallest(self, enough: list[str]) -> Collection[str]:
-        """Return components of `enough`, with which the issue appears, that are all needed."""
+        """Reduce `enough`, with which the issue appears, to components that are all necessary."""
         while True:
             needed = self.needed(enough)
             fewer = self.fewer(needed)
@@ -241,7 +237,7 @@ class _Search:
             enough = fewer
 
     def needed(self, enough: list[str]) -> list[str]:
-        """Return components found one by one from the right, with which alone the issue appears."""
+        """Return a sufficient set of components, found one at a time from the right."""
         kept: list[str] = []
         rest = enough
         while True:
@@ -263,7 +259,7 @@ class _Search:
             rest = rest[:least]
 
     def fewer(self, needed: list[str]) -> list[str] | None:
-        """Return what is left of `needed` after a removal that the issue survives, `None` where it survives none."""
+        """Return a smaller subset of `needed` with which the issue still appears, or `None`."""
         for name in needed:
             for gone in self.removals(name, needed):
                 left = [one for one in needed if one not in gone]
@@ -274,7 +270,7 @@ class _Search:
         return None
 
     def removals(self, name: str, needed: list[str]) -> list[set[str]]:
-        """Return the smallest sets with `name` that can be taken away: itself, or where that cannot be built, with others."""
+        """Return the smallest removable sets that contain `name`: just `name` if that can be built, or else with others."""
         others = [one for one in needed if one != name]
         if self.possible(frozenset(others)):
             return [{name}]

@@ -1,8 +1,7 @@
-"""A command line -> how it ended and what it wrote: here or over SSH, within a time limit, with its process group.
+"""Runs one command of a trial, locally or over SSH, with a time limit and redacted output.
 
-In: a command line, where it runs, a limit, a question whether to give up. Out: `Ended`. A command never outlives the runner
-(`files/processes.py`). What a command that ended by itself leaves in the background is meant to stay (a service, a cluster), until
-`tear_down` ends it.
+A command never outlives the runner (`files/processes.py`). Background processes of a command that exits normally, such as a service or a
+cluster, are left running until `tear_down` stops them.
 """
 
 from __future__ import annotations
@@ -17,14 +16,14 @@ from supportable.facts.deployment import redacted
 from supportable.files.processes import GUARD, guarded, run_process
 
 OUTPUT_MAX = 1_000_000
-"""Bytes kept of each output of a command: its beginning and its end."""
+"""The maximum number of bytes saved per output stream, taken from its beginning and end."""
 
-# Secrets are recognised by the words before them, so this much more than is kept is looked at.
+# Secrets are recognised by the words before them, so scan this many extra bytes.
 _MARGIN = 4096
 
 
 class Where(NamedTuple):
-    """Where a command runs: below `folder` here, or on `host` in `remote_folder` (the login folder when empty)."""
+    """Where a command runs: locally in `folder`, or on `host` in `remote_folder` (the login folder if empty)."""
 
     folder: Path
     host: str = ""
@@ -33,7 +32,7 @@ class Where(NamedTuple):
 
 
 class Ended(NamedTuple):
-    """How a command ended: `exit_code` when it ended by itself, otherwise `None` and `why`; outputs are already redacted."""
+    """The result of a command, with redacted output. If it did not exit normally, `exit_code` is `None` and `why` explains."""
 
     exit_code: int | None
     why: str
@@ -43,7 +42,7 @@ class Ended(NamedTuple):
 
     @property
     def sentence(self) -> str:
-        """Say how it ended, as the end of a sentence about the step."""
+        """How the command ended, as a phrase that follows the name of the step."""
         if self.exit_code is None:
             return self.why
         by_signal = f" (signal {self.exit_code - 128})" if 128 < self.exit_code <= 192 else ""
@@ -51,7 +50,7 @@ class Ended(NamedTuple):
 
 
 def run_command(line: str, where: Where, limit_s: float, is_given_up: Callable[[], bool]) -> Ended:
-    """Run one command line to its end, its time limit, or until `is_given_up`; the last two end its process group."""
+    """Run a command until it exits, times out or `is_given_up`. In the last two cases, kill its process group."""
     environment = {**os.environ, **dict(where.variables)} if not where.host else dict(os.environ)
     outputs = _Output(), _Output()
     ran = run_process(_arguments(line, where), where.folder, environment, outputs, limit_s, is_given_up)
@@ -97,10 +96,10 @@ class _Output:
             del self.tail[: -(OUTPUT_MAX // 2 + _MARGIN)]
 
     def text(self, secrets: list[str]) -> str:
-        """Return what is kept: without secrets, and with a line that says how much was left out."""
+        """Return the saved output, redacted and with a line stating how much was omitted."""
         if len(self.head) + len(self.tail) == self.length and self.length <= OUTPUT_MAX:
             return _without(bytes(self.head + self.tail), secrets)
-        # A cut may divide a secret from the word it is known by: the word before the cut, and the one after it, go.
+        # Truncation may separate a secret from its label, so drop the text on both sides of the cut.
         head = _without(bytes(self.head), secrets)
         head = head.rstrip() if head[-1:].isspace() else head[: len(head) - len(head.split()[-1])].rstrip() if head else ""
         tail = _without(bytes(self.tail[-(OUTPUT_MAX // 2 + _MARGIN) :]), secrets)
@@ -113,13 +112,13 @@ class _Output:
 def _without(data: bytes, secrets: list[str]) -> str:
     text = data.decode("utf-8", "replace")
     for secret in sorted(secrets, key=len, reverse=True):
-        # Shorter values are no secrets, and would be found everywhere.
+        # Shorter values would match everywhere.
         if len(secret) >= 4:
             text = text.replace(secret, "[secret]")
     return redacted(text)
 
 
 def shown_command(line: str, where: Where) -> str:
-    """Return the command line as evidence names it: without secrets, and with the host it ran on."""
+    """Return the command line for the record: redacted, and prefixed with its host."""
     shown = _without(line.encode(), [value for name, value in where.variables if _is_secret(name)])
     return f"ssh {where.host}: {shown}" if where.host else shown

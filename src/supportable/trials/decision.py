@@ -1,12 +1,10 @@
-"""Outcomes of trials -> reproduced, not reproduced or undecided, with stated error rates however often one looks.
+"""Evaluates trials as reproduced, not reproduced or undecided, with error rates that hold however often they are checked.
 
-In: the outcomes of the trials in one environment, in the order they were made, and a goal (least rate that matters, two risks,
-background rate). Out: a decision, what is still needed, and bounds on the rate. "Not reproduced" never says "does not
-happen": it says that the issue appears at a rate below `Goal.rate`, and that saying so is wrong with probability `Goal.alpha` at most.
+"Not reproduced" means that the issue appears at a rate below `Goal.rate`, and is wrong with probability at most `Goal.alpha`.
 
-The test is Wald's sequential likelihood ratio test (Wald 1945) with the boundaries 1/beta and 1/alpha. They keep the
-stated risks exactly (Ville 1939) where Wald's own, a little nearer, keep them only in sum. Rates between background and rate
-are promised nothing: there either answer may come.
+This is Wald's sequential likelihood ratio test (Wald 1945) with the boundaries 1/beta and 1/alpha. These guarantee each error rate (Ville
+1939), whereas Wald's slightly closer boundaries guarantee only their sum. For a true rate between the background and `Goal.rate`, either
+result is possible.
 """
 
 from __future__ import annotations
@@ -24,8 +22,8 @@ REPRODUCED, NOT_REPRODUCED, UNDECIDED = "reproduced", "not-reproduced", "undecid
 TRIALS_MAX = 100_000
 RISK_MIN = 1e-6
 
-# A likelihood ratio that rounding leaves this much (in its logarithm) below a boundary has reached it; the risks
-# grow by one part in 10^9 at most, and 0.5 ** 2 meets 0.25 whatever the machine rounds.
+# Tolerance for rounding in the log likelihood ratio. It raises the risks by at most one part in 10^9, and makes 0.5 ** 2 reach 0.25 on
+# every machine.
 _TIE = 1e-9
 # Cells that the exact computation of expected trials may visit, about 0.1 s.
 _CELLS = 300_000
@@ -33,25 +31,25 @@ _CELLS = 300_000
 
 @of_its_kind
 class Goal(NamedTuple):
-    """What is to be told apart, and at which risks.
+    """The rates to distinguish, and the acceptable risks.
 
-    The defaults say: an issue that shows in one attempt of ten matters, one wrong answer of twenty is bearable either way, and nothing
-    else shows the same symptom. They ask for 29 trials without an appearance.
+    The defaults detect an issue that appears in one attempt in ten, accept one wrong result in twenty either way, and assume that nothing
+    else causes the symptom. They need 29 trials without an appearance.
     """
 
     rate: float = 0.1
-    """The least rate of appearance that would matter."""
+    """The lowest rate of appearance to detect."""
     alpha: float = 0.05
     """Risk of saying "not reproduced" although the issue appears at `rate` or more."""
     beta: float = 0.05
     """Risk of saying "reproduced" although it appears at `background` or less."""
     background: float = 0.0
-    """Rate at which the same symptom shows for other reasons; with 0 one appearance decides."""
+    """Rate at which the symptom occurs for other reasons. With 0, one appearance is conclusive."""
 
 
 @of_its_kind
 class Count(NamedTuple):
-    """How many trials came to which outcome."""
+    """The number of trials with each outcome."""
 
     appeared: int
     not_appeared: int
@@ -60,12 +58,12 @@ class Count(NamedTuple):
 
 @of_its_kind
 class Decision(NamedTuple):
-    """What the trials of one environment say.
+    """The result of the trials in one environment.
 
-    `count` is of all trials, also those made after the decision. `more_expected` is the mean number of further trials if
-    the true rate is (`goal.background`, `goal.rate`). With probability 1 - alpha the true rate is below `upper`, and with
-    probability 1 - beta above `lower`, at all times at once. `upper` is at most `goal.rate` where the issue is not
-    reproduced and never below it otherwise; `lower` and `goal.background` likewise.
+    `count` includes trials made after the decision. `more_expected` is the mean number of further trials at the true rates
+    (`goal.background`, `goal.rate`). Simultaneously at all times, the true rate is below `upper` with probability 1 - alpha, and above
+    `lower` with probability 1 - beta. `upper` is at most `goal.rate` if the issue is not reproduced, and otherwise never below it. The same
+    holds for `lower` and `goal.background`.
     """
 
     outcome: str
@@ -77,7 +75,7 @@ class Decision(NamedTuple):
     upper: float
     lower: float
     holds_whatever: bool
-    """The outcome would be the same whatever the trials without an outcome had come to."""
+    """Whether the result would be the same for any outcomes of the trials that had none."""
     more_with: int = 0
     """Further appearances in a row that would decide "reproduced"; 0 when decided."""
     more_without: int = 0
@@ -85,16 +83,15 @@ class Decision(NamedTuple):
     decided_after: int | None = None
     """How many trials, those without an outcome included, had been made when it was decided."""
     contested: bool = False
-    """Later trials alone would have led to the other decision: one of the two is wrong, so look for what changed."""
+    """Whether later trials alone would give the opposite result."""
 
 
 @of_its_kind
 class Plan(NamedTuple):
-    """How many trials a goal asks for, before any is made.
+    """The number of trials that a goal needs.
 
-    The fixed-size test makes `fixed_trials` trials whatever happens and says "reproduced" if `critical` or more of them show
-    the issue. The sequential test needs `when_none_appear` trials if none shows it, and on average `expected` at
-    (`goal.background`, `goal.rate`).
+    The fixed-size test runs `fixed_trials` trials and concludes "reproduced" if at least `critical` show the issue. The sequential test
+    needs `when_none_appear` trials if none shows it, and on average `expected` at (`goal.background`, `goal.rate`).
     """
 
     goal: Goal
@@ -105,7 +102,7 @@ class Plan(NamedTuple):
 
 
 def check_goal(goal: Goal) -> None:
-    """Raise `UsageError` where no test, or none that anybody would carry out, reaches the goal.
+    """Raise `UsageError` if a goal is impossible or needs an impractical number of trials.
 
     >>> check_goal(Goal())
     >>> check_goal(Goal(rate=0.1, background=0.2))
@@ -128,7 +125,7 @@ def check_goal(goal: Goal) -> None:
 def _check_possible(goal: Goal) -> None:
     # Written so that "not a number" fails each comparison.
     if not 0 < goal.rate < 1:
-        # One attempt without an issue of rate 1 would decide, and one odd run mislead.
+        # At a rate of 1 a single trial would be conclusive, so one unusual run would mislead.
         hint = "use `--rate 0.9` for an issue that appears every time" if goal.rate == 1 else "use `--rate 0.1` for one attempt in ten"
         raise UsageError(f"rate `{goal.rate:g}` is not between 0 and 1", hint=hint)
     if not 0 <= goal.background < 1:
@@ -145,7 +142,7 @@ def _check_possible(goal: Goal) -> None:
 
 
 def _divergence(true: float, other: float) -> float:
-    """Mean gain of log likelihood ratio a trial, of the true rate against the other (Kullback-Leibler)."""
+    """Return the mean gain in log likelihood ratio per trial, of the true rate against the other (Kullback-Leibler)."""
     shown = true * log(true / other) if true else 0.0
     return shown + (1 - true) * (log1p(-true) - log1p(-other))
 
@@ -179,7 +176,7 @@ def _walk_of(goal: Goal) -> _Walk:
 
 
 class _Ran(NamedTuple):
-    """Where a walk led: all counts, which boundary it reached first and when, and whether it reached each at all."""
+    """The result of a walk: the counts, the first boundary reached and when, and whether each was ever reached."""
 
     counts: Count
     outcome: str
@@ -213,14 +210,14 @@ def _run(outcomes: Iterable[str], walk: _Walk) -> _Ran:
 
 
 def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
-    """Say what the trials show so far; may be asked after every trial, and a decision once made stays made.
+    """Evaluate the trials so far. This may be called after every trial, and a conclusive result is final.
 
     Let L be the likelihood ratio of `rate` against `background`. At every true rate of at most `background` each trial multiplies
     L by a factor with mean at most 1 (the mean grows with the true rate and is 1 at `background`), so L is a
     non-negative supermartingale that ever reaches 1/beta with probability at most beta (Ville's inequality). At every true
     rate of at least `rate` the same holds for 1/L, which ever reaches 1/alpha with probability at most alpha.
 
-    Both hold whether or not the other boundary was reached before, and whenever anybody looks or stops. Trials without an
+    Both hold whether or not the other boundary was reached before, and whenever the test is checked or stopped. Trials without an
     outcome count for neither side, which is right only where the reason was not the issue itself: see `holds_whatever`.
 
     >>> decide(["not-appeared"] * 29, Goal(rate=0.1)).outcome
@@ -261,7 +258,7 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
 
 
 def _holds_whatever(made: tuple[str, ...], walk: _Walk, ran: _Ran) -> bool:
-    # An appearance in place of a non-appearance lifts the whole rest of the walk, so the two extremes enclose every other way.
+    # Turning a non-appearance into an appearance raises the rest of the walk, so the two extremes bound all other cases.
     if not ran.counts.no_outcome:
         return True
     extremes = (tuple(other if one == "no-outcome" else one for one in made) for other in ("appeared", "not-appeared"))
@@ -269,7 +266,7 @@ def _holds_whatever(made: tuple[str, ...], walk: _Walk, ran: _Ran) -> bool:
 
 
 def _more(reached: Callable[[int], bool], about: float) -> int:
-    """Return the least whole number from 1 that reaches; `about` is the real number near it."""
+    """Return the smallest positive integer for which `reached` is true. `about` is an estimate."""
     number = max(1, ceil(about) - 1)
     while not reached(number):
         number += 1
@@ -398,7 +395,7 @@ def _beyond(step: float, other: float, excluded: Callable[[float, float, float],
 
 
 def plan(goal: Goal) -> Plan:
-    """Say how many trials the goal asks for: in the smallest fixed-size test of the same risks, and in the sequential one.
+    """Return the number of trials that a goal needs, for the smallest fixed-size test and for the sequential test.
 
     >>> plan(Goal(rate=0.1)).fixed_trials, plan(Goal(rate=0.1)).when_none_appear
     (29, 29)
@@ -460,7 +457,7 @@ _IN_BOTH = {
 
 
 def compare(subject: Decision, reference: Decision) -> str:
-    """Say in words what the decisions for the two environments mean together.
+    """Describe what the results for the two environments mean together.
 
     >>> compare(decide(["appeared"], Goal()), decide(["not-appeared"] * 29, Goal()))
     'reproduced only in the subject environment: a difference between the two environments causes the issue'
@@ -486,10 +483,10 @@ def _trials(decision: Decision) -> str:
 
 
 def more_often(subject: Decision, reference: Decision) -> bool:
-    """Tell whether the issue surely appears at a higher rate in the subject than in the reference.
+    """Whether the issue appears at a significantly higher rate in the subject than in the reference.
 
-    True where the subject's lower bound is above the reference's upper bound; wrong with probability at most the subject's beta plus
-    the reference's alpha, whenever one looks. False says nothing.
+    This is true if the subject's lower bound exceeds the reference's upper bound. It is wrong with probability at most the subject's beta
+    plus the reference's alpha, whenever it is checked. False is inconclusive.
 
     >>> more_often(decide(["appeared"] * 9, Goal()), decide(["not-appeared"] * 29, Goal()))
     True

@@ -1,7 +1,6 @@
-"""Signals that ask to stop, counted instead of raised.
+"""Counts SIGINT, SIGTERM and SIGHUP instead of raising an exception.
 
-In: SIGINT, SIGTERM and SIGHUP while a run goes on. Out: their names. An exception could strike in the middle of a line of the
-journal or before a tear-down; a count is looked at where stopping is safe.
+An exception could interrupt a journal write or skip a tear-down. The count is checked only where stopping is safe.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ class Interrupts:
         if threading.current_thread() is threading.main_thread():
             for one in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
                 before = signal.getsignal(one)
-                # A run that was started with `nohup`, or in the background of a script, is to ignore some.
+                # Signals that are already ignored, as under `nohup` or in a script's background job, stay ignored.
                 if before is not signal.SIG_IGN:
                     self._before.append((one, before))
                     signal.signal(one, self._count)
@@ -35,11 +34,11 @@ class Interrupts:
 
     @property
     def any(self) -> bool:
-        """Whether somebody asked to stop."""
+        """Whether a stop was requested."""
         return bool(self.names)
 
     def insists(self, since: int) -> bool:
-        """Whether somebody asked to stop a second time, after the `since` signals that were counted before a tear-down began."""
+        """Whether a stop was requested at least twice, and again since `since` signals had been counted."""
         return len(self.names) >= max(2, since + 1)
 
     def _count(self, number: int, _frame: FrameType | None) -> None:

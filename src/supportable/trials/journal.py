@@ -1,7 +1,7 @@
-"""The output folder of a run: a journal of JSON lines, and the outputs of its commands with a SHA-256 each.
+"""The output folder of a lab run: a JSON Lines journal, and the command outputs with their SHA-256.
 
-In: what a run did, a line at a time, each on the disk before the next step. Out: where a run that was ended at any moment goes on.
-A line is whole or it is not there: one torn at the end by a crash is dropped; anything else that cannot be read is told, never skipped.
+Each line is flushed to disk before the next step, so a run can resume after a crash at any point. An incomplete last line is dropped. Any
+other unreadable line is an error and is never skipped.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _KINDS = ("began", "trial", "interrupted", "up", "down", "step")
 
 
 class Kept(NamedTuple):
-    """What a journal holds. `open_trials` began and never ended; `up` are environments that were started once and not stopped."""
+    """The contents of a journal. `open_trials` started but did not finish; `up` lists environments that are still running."""
 
     lab: str
     sha256: str
@@ -47,7 +47,7 @@ class Journal:
 
     @property
     def lines(self) -> int:
-        """How many lines the journal has: a number that no earlier part of the run has used."""
+        """The number of lines so far, which also serves as a number unique within the run."""
         return self._lines
 
     def write(self, kind: str, **body: object) -> None:
@@ -61,7 +61,7 @@ class Journal:
                     line = line[os.write(handle, line) :]
                 os.fsync(handle)
             except OSError:
-                # Half a line, on a full disk, would spoil the next one.
+                # On a full disk, a partial line would corrupt the next one.
                 os.ftruncate(handle, end)
                 raise
         self._lines += 1
@@ -90,7 +90,7 @@ def read_trials(folder: Path) -> tuple[Trial, ...]:
 
 
 def changed_evidence(folder: Path, trials: tuple[Trial, ...]) -> tuple[str, ...]:
-    """Return the kept files that are missing or no longer what they were, by their names."""
+    """Return the names of the evidence files that are missing or modified."""
     changed = []
     for one in (one for trial in trials for one in trial.evidence):
         try:
@@ -104,11 +104,11 @@ def changed_evidence(folder: Path, trials: tuple[Trial, ...]) -> tuple[str, ...]
 
 @contextmanager
 def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
-    """Open the journal of this lab in `folder`, new or to go on with; refuse one of another lab or another state of the lab file."""
+    """Create or resume the journal in `folder`. Reject one that belongs to a different or modified lab file."""
     try:
         import fcntl
     except ImportError:
-        # Windows has neither these locks nor groups of processes that end together.
+        # Windows has neither these locks nor process groups.
         raise TrialsError("labs run on Linux and macOS only", Place(str(folder)), "on Windows, use WSL") from None
     path = folder / JOURNAL
     with _explain_errors(path):
@@ -154,7 +154,7 @@ def _matching(kept: Kept, lab: Lab, path: Path) -> Kept:
 
 
 def _kept(data: bytes, path: Path) -> Kept:
-    """Read the whole lines of a journal."""
+    """Parse the complete lines of a journal."""
     head: Mapping[str, object] | None = None
     trials: dict[int, Trial] = {}
     opened: dict[int, str] = {}
@@ -219,7 +219,7 @@ def _known(body: object) -> str:
 
 @contextmanager
 def _explain_errors(path: Path, *, reading: bool = False) -> Iterator[None]:
-    """Turn an error of the file system into one sentence."""
+    """Convert a file system error to `TrialsError`."""
     try:
         yield
     except OSError as error:

@@ -1,7 +1,6 @@
-"""A lab file (YAML or JSON) -> a lab: environments, the commands that perform a trial in each, and the goal of the trials.
+"""Parses a lab file (YAML or JSON): environments, the commands for a trial in each, and the goal.
 
-In: the file that a user wrote. Out: `Lab`, or `LabError` with all problems of the file at once. Nothing is executed here, and
-the deployment files are only resolved: whether they are sound is judged by who reads deployments.
+All problems are reported together in one `LabError`. Nothing is executed, and deployment files are located but not parsed.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ from supportable.trials.decision import Goal
 
 ROLES = ("subject", "reference", "other")
 LIMITS_S = {"set_up_once": 300.0, "set_up": 120.0, "trigger": 60.0, "probe": 60.0, "tear_down": 60.0, "tear_down_once": 120.0}
-"""The steps of a trial in their order, and the time limit of each where the lab file gives none."""
+"""The steps of a trial in order, with their default time limits."""
 
 TRIALS_AT_MOST = 50
 _WEEK_S = 604_800
@@ -31,7 +30,7 @@ _VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 
 
 class Environment(NamedTuple):
-    """Where trials are performed: the deployment that is judged, and the command of each step (`""` where there is none)."""
+    """An environment for trials: its deployment, and the command for each step (`""` for none)."""
 
     name: str
     role: str
@@ -48,7 +47,7 @@ class Environment(NamedTuple):
 
 
 class Lab(NamedTuple):
-    """A lab file, read. `folder` is where its commands run; `sha256` identifies the file that a journal belongs to."""
+    """A parsed lab file. `folder` is where its commands run, and `sha256` ties a journal to this file."""
 
     name: str
     file: str
@@ -236,7 +235,7 @@ def _text(table: Table, key: str, problems: Problems, optional: bool = False) ->
 
 
 def _sound(node: Scalar, key: str, problems: Problems) -> str:
-    """Return the text as a command or variable can carry it."""
+    """Return the text if it can be passed to a command, or report a problem."""
     if "\0" in node.text or any("\ud800" <= character <= "\udfff" for character in node.text):
         problems.say(
             f"`{key}` contains a character that cannot be passed to a command", node.place, "remove the null byte or invalid character"

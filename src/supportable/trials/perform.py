@@ -1,8 +1,7 @@
-"""A lab -> trials: performed in random order over its environments, kept as they happen, resumable at any moment.
+"""Runs the trials of a lab in random order, saving each as it finishes so that the run can be resumed.
 
-In: a lab, an output folder, the function that says when an environment is decided, a clock. Out: all finished trials, in the order
-in which they were performed, those of earlier runs in this folder included. The order follows from the seed alone. A trial that
-was cut short has no outcome and no line: it is performed again, counts once, and the journal shows that it began before.
+The order depends only on the seed. An interrupted trial has no outcome: it is repeated and counts once, and the journal records the earlier
+start.
 """
 
 from __future__ import annotations
@@ -22,14 +21,14 @@ from supportable.trials.lab_file import Environment, Lab
 from supportable.trials.trial import APPEARED, NO_OUTCOME, NOT_APPEARED, Trial, TrialEvidence
 
 FAILURES_AT_MOST = 3
-"""Trials in a row that could not be set up or torn down, after which an environment is left alone."""
+"""The number of consecutive set-up or tear-down failures after which an environment is skipped."""
 
 IsDecided = Callable[[str, tuple[str, ...]], bool]
 _BY = "supportable reproduce run"
 
 
 class Progress(NamedTuple):
-    """What is going on: a step of a trial; `finished` with its outcome; or a `sentence` that a person should read."""
+    """A progress report: a step of a trial, `finished` with its outcome, or a warning in `sentence`."""
 
     environment: str
     number: int
@@ -46,7 +45,7 @@ def order_of_trials(seed: int, environments: tuple[str, ...], trials_at_most: in
     >>> order_of_trials(810986, ("subject", "reference"), 2)
     ((1, 'reference'), (2, 'subject'), (3, 'reference'), (4, 'subject'))
     """
-    # Only `random()` is promised to give the same numbers in every version of Python, so nothing is shuffled.
+    # Only `random()` is guaranteed to be stable across Python versions, so `shuffle` is not used.
     source = random.Random(seed)  # noqa: S311 - an order that can be repeated, no secret
     blocks = (sorted(environments, key=lambda _: source.random()) for _ in range(trials_at_most))
     return tuple(enumerate((name for block in blocks for name in block), 1))
@@ -73,7 +72,7 @@ def perform(
 
 
 class _Steps(NamedTuple):
-    """What was run so far for one trial, or to clean up: step, command as shown, how it ended."""
+    """The steps run so far for one trial or clean-up, each with its redacted command and its result."""
 
     environment: Environment
     number: int
@@ -81,7 +80,7 @@ class _Steps(NamedTuple):
 
 
 class _Performer:
-    """Performs trials and keeps them; knows which environments are up, and which are left alone."""
+    """Runs and saves trials, and tracks which environments are running or skipped."""
 
     def __init__(self, lab: Lab, journal: Journal, interrupts: Interrupts, on_progress: Callable[[Progress], None]) -> None:
         self.lab = lab
@@ -117,7 +116,7 @@ class _Performer:
                 self._stop(name)
 
     def stop_all(self) -> None:
-        """Stop every environment that is up; one that cannot be stopped or kept does not keep the others up."""
+        """Stop every running environment. A failure in one does not prevent stopping the others."""
         problem: TrialsError | None = None
         for name in list(self.up):
             try:
@@ -131,7 +130,7 @@ class _Performer:
         return tuple(trial.outcome for trial in self.finished.values() if trial.environment == name)
 
     def _trial(self, steps: _Steps, at: str, by: str) -> None:
-        """Perform one trial and keep it, unless a signal cuts it short."""
+        """Run and save one trial, unless a signal interrupts it."""
         environment, number = steps.environment, steps.number
         place = f"trials/{number:04d}-{environment.name}"
         shutil.rmtree(self.journal.folder / place, ignore_errors=True)
@@ -189,7 +188,7 @@ class _Performer:
         return self._run(steps, "tear_down")
 
     def _stop(self, name: str) -> None:
-        """Stop an environment that was started once, and keep what was said."""
+        """Run `tear_down_once` for an environment and save its output."""
         steps = _Steps(self.environments[name], 0, [])
         why = self._run(steps, "tear_down_once")
         del self.up[name]
@@ -216,7 +215,7 @@ class _Performer:
         return "" if ended.exit_code == 0 else f"`{step}` {ended.sentence}"
 
     def _keep(self, steps: _Steps, place: str) -> tuple[TrialEvidence, ...]:
-        """Write what the commands wrote, and how they ended; an output without a byte has no file."""
+        """Save the output and exit status of the commands. Empty outputs get no file."""
         if not steps.ran:
             return ()
         kept: list[TrialEvidence] = []
@@ -231,7 +230,7 @@ class _Performer:
         return tuple(kept)
 
     def _keep_apart(self, steps: _Steps) -> None:
-        """Keep what belongs to no trial, with a line of its own."""
+        """Save output that belongs to no trial, with its own journal line."""
         place = f"between/{self.journal.lines:05d}-{steps.environment.name}"
         files = self._keep(steps, place)
         if files:

@@ -1,7 +1,6 @@
-"""A trial: one attempt to make the issue appear in one environment, as it stands in a journal and in the log of a case.
+"""One attempt to reproduce an issue in one environment, as stored in journals and case logs.
 
-In: what a lab performed or a person reports. Out: values with a plain JSON form. "No outcome" is not "it did not
-appear": a probe that failed, a time limit or a signal say nothing about the issue.
+"No outcome" differs from "not appeared": a failed probe, a timeout or a signal says nothing about the issue.
 """
 
 from __future__ import annotations
@@ -13,11 +12,11 @@ APPEARED = "appeared"
 NOT_APPEARED = "not-appeared"
 NO_OUTCOME = "no-outcome"
 OUTCOMES = (APPEARED, NOT_APPEARED, NO_OUTCOME)
-"""What one trial can come to: the issue showed, it did not, or the trial says nothing (it could not be set up, timed out)."""
+"""The possible outcomes of a trial."""
 
 
 class TrialEvidence(NamedTuple):
-    """One kept file: its name relative to the output folder, and the SHA-256 of what was kept."""
+    """A saved file: its path relative to the output folder, and the SHA-256 of its content."""
 
     file: str
     sha256: str

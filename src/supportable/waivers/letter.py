@@ -1,8 +1,7 @@
-"""A clause in the way and its other readings -> a letter (Markdown that reads as plain text) that asks its issuer for an exception.
+"""Writes the Markdown letter that asks a vendor for an exception to one clause.
 
-In: what `waivers/readings` found for one clause. Out: the letter, with marked blanks for what only the customer and the issuer know, and
-the file of waivers to keep if it is granted. What one would get wrong: only facts that the clause reads leave the house; and the file
-is refused until its blanks are filled, so that an exception nobody granted never counts.
+The letter discloses only the facts that the clause uses. The waiver file in it is invalid until its placeholders are completed, so an
+exception that was never granted cannot take effect.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ _SOURCES_MAX = 6
 
 
 def blank(text: str) -> str:
-    """Return the mark of what is left to fill in.
+    """Return a marked placeholder.
 
     >>> blank("your name")
     '**[to fill in: your name]**'
@@ -122,7 +121,7 @@ def _asked_for(pack: Pack, level: Level) -> str:
 
 
 def _readings(one: InTheWay) -> Iterator[str]:
-    # A reading after which something would still have to be looked at is not known to be enough.
+    # An option that depends on unknown facts is not known to be sufficient.
     sure = [reading for reading in one.readings if not reading.missing]
     if all(reading.waives for reading in sure):
         yield "We request that the rule be waived for this deployment. No smaller change to it would be sufficient."
@@ -134,12 +133,12 @@ def _readings(one: InTheWay) -> Iterator[str]:
 
 
 def _enough(pack: Pack, level: Level) -> Tier:
-    """Return the lowest tier that will do: nobody asks for more than is needed."""
+    """Return the lowest tier that reaches the level, so that no more is requested than necessary."""
     return [tier for tier in pack.tiers if tier.level >= level][-1]
 
 
 def skeleton(one: InTheWay, deployment: Deployment, level: Level) -> Iterator[str]:
-    """Yield the lines of the file of waivers, with blanks for what the issuer's letter will say."""
+    """Yield the lines of the waiver file, with placeholders for the details of the vendor's reply."""
     clause, pack = one.finding.clause, one.finding.pack
     yield "waivers:"
     yield f"  - clause: {_quoted(clause.id)}"
@@ -157,5 +156,5 @@ def skeleton(one: InTheWay, deployment: Deployment, level: Level) -> Iterator[st
 
 
 def _quoted(text: str) -> str:
-    """Return a text as YAML reads it back; what a file should not hold as it is stands escaped."""
+    """Quote text as a YAML string, escaping unprintable characters."""
     return json.dumps(text, ensure_ascii=not text.isprintable())

@@ -1,11 +1,11 @@
-"""Which clauses of whose policy, if they read differently, would have left a deployment at a level; cheapest reading first.
+"""Finds the clauses that block a support level, and the changes ("readings") that would resolve each, smallest first.
 
-In: a deployment, compiled packs (as `select` left them), and the waivers that count. Out: one `Standpoint` for each issuer that is, or may
-be, below the level. A verdict is the minimum of caps: every requirement that does not hold and leaves less must read differently, and those
-are the smallest set. Each reading was judged again by the reference evaluator with all packs of the issuer, precedence included, and
-stands only if nothing else is in the way then. Cheaper is: fewer edits, then `PARTS`, then the order of `waivers/rewording`; the whole
-clause waived is always the last. What one would get wrong: a reading under which no requirement applies any more makes nobody support
-anything, so it does not count; and a requirement that is unknown is nothing to negotiate yet, only to look at.
+A verdict is the minimum of its caps, so every unmet requirement with a cap below the level must change. Each reading is verified with the
+reference evaluator against all of the vendor's packs, including precedence. Readings are ordered by number of edits, then by `PARTS`, then
+as in `waivers/rewording`. Waiving the whole clause is always last.
+
+A reading under which no requirement applies is discarded, because silence is not support. An unknown requirement gets no readings: its
+facts must be collected first.
 """
 
 from __future__ import annotations
@@ -23,15 +23,17 @@ from supportable.verdict.waivers import WaiverStatus, waive
 from supportable.waivers.rewording import FOUND_MAX, Edit, Rewording, changed_value, cost_of, rewordings
 
 PARTS = ("requires", "applies", "caps", "waived")
-"""The parts of a clause in the order in which other readings of them are told, where their edits are as many: what is asked, of whom, and
-what is left where it does not hold. An issuer that keeps its question gives up least."""
+"""The parts of a clause, in the order in which readings with equally many edits are listed.
+
+Changing the requirement is the smallest concession for a vendor, followed by its scope and its cap.
+"""
 
 
 class Reading(NamedTuple):
-    """A clause as it would read, with the tables that read otherwise: the edits, and in which part of the text they are.
+    """A modified clause with its modified tables and the edits that produce them.
 
-    `part` is `requires`, `applies`, `caps` or `waived`. `also` are other clauses in the way that no longer are then; `missing` the facts to
-    look at before it is sure that the clause holds then. `applies` is the clause's own condition, without precedence.
+    `part` is one of `PARTS`. `also` lists other blocking clauses that this resolves, and `missing` the facts needed to confirm that the
+    clause is then met. `clause.applies` is the clause's own condition, without precedence.
     """
 
     part: str
@@ -43,12 +45,12 @@ class Reading(NamedTuple):
 
     @property
     def waives(self) -> bool:
-        """Whether the whole clause would not count."""
+        """Whether the whole clause is waived."""
         return self.part == "waived"
 
 
 class InTheWay(NamedTuple):
-    """A requirement that does not hold and leaves less than the level, the tier it leaves, and the readings that would do."""
+    """An unmet requirement that blocks the level, the tier that it results in, and the readings that would resolve it."""
 
     finding: Finding
     tier: Tier
@@ -56,11 +58,10 @@ class InTheWay(NamedTuple):
 
 
 class Standpoint(NamedTuple):
-    """One issuer that is, or may be, below the level.
+    """One vendor that is, or may be, below the requested `level`.
 
-    `together` is a cheapest choice of readings, one for each clause that no other reading of the choice has taken out of the way.
-    `look_first` are the requirements that are unknown and might leave less than the level. `level` is the one asked for; `others` are
-    clauses in the way of which no readings were asked for.
+    `together` is a smallest set of readings that resolves all blocking clauses. `look_first` has the unknown requirements that may block
+    the level. `others` lists the blocking clauses for which no readings were requested.
     """
 
     verdict: Verdict
@@ -79,7 +80,7 @@ def other_readings(
     clause: str | None = None,
     limit: int = FOUND_MAX,
 ) -> tuple[Standpoint, ...]:
-    """Return the issuers that speak and are not surely at the level, in the order of the packs; with `clause`, readings of it alone."""
+    """Return the applicable vendors that may be below the level, in pack order. With `clause`, find readings for that one only."""
     found = []
     for verdict in judge(deployment, packs, waivers):
         if not verdict.applies or (verdict.surely_applies and verdict.worst is not None and verdict.worst >= level):
@@ -90,7 +91,7 @@ def other_readings(
 
 
 def edited(packs: Iterable[Pack], readings: Iterable[Reading]) -> list[Pack]:
-    """Return packs in which clauses read as given, in the place of what they say now, with precedence as it is then."""
+    """Apply readings to packs and recompute precedence."""
     made = list(packs)
     for reading in readings:
         made = [_with(pack, reading) if any(one.id == reading.clause.id for one in pack.clauses) else pack for pack in made]
@@ -98,7 +99,7 @@ def edited(packs: Iterable[Pack], readings: Iterable[Reading]) -> list[Pack]:
 
 
 def reaches(packs: Iterable[Pack], deployment: Deployment, level: Level) -> bool:
-    """Whether, by the reference evaluator, a requirement surely applies and none that does not hold leaves less than the level."""
+    """Whether, by the reference evaluator, some requirement definitely applies and no unmet one blocks the level."""
     return _reached([(pack, judge_by_reference(pack, deployment)[0]) for pack in packs], level)
 
 
@@ -107,7 +108,7 @@ def _reached(judged: Sequence[tuple[Pack, Outcomes]], level: Level) -> bool:
 
 
 class _Issuer:
-    """The packs of one issuer, and the clauses of them that are in the way."""
+    """The packs of one vendor, and their blocking clauses."""
 
     def __init__(self, verdict: Verdict, packs: Sequence[Pack], level: Level, limit: int) -> None:
         self.verdict = verdict
@@ -116,7 +117,7 @@ class _Issuer:
         self.level = level
         self.limit = limit
         self.plain: dict[int, Outcomes] = {}
-        # Caps with waivers: what is excepted stands in nobody's way.
+        # These caps include waivers, so a waived clause does not block.
         self.leaves = {one.id: pack.tier(one.caps) for pack in packs for one in pack.clauses if one.caps is not None}
         self.failed = [one for one in verdict.failed if self._below(one)]
 
@@ -157,7 +158,7 @@ class _Issuer:
         return (*list(kept.values())[: self.limit], waived)
 
     def _judged(self, reading: Reading) -> Reading | None:
-        """Judge again with the reading, the other clauses in the way waived; return it with what it comes to, nothing if it does not do."""
+        """Verify a reading with the other blocking clauses waived. Return it with its effects, or `None` if it is insufficient."""
         others = [one.clause.id for one in self.failed if one.clause.id != reading.clause.id]
         judged = self._judge([reading], others)
         if not _reached(judged, self.level):
@@ -172,19 +173,19 @@ class _Issuer:
         return reading._replace(also=also, missing=tuple(dict.fromkeys(read for one in evaluations for read in one.missing)))
 
     def _judge(self, readings: Sequence[Reading], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
-        """Judge again by the reference evaluator with other readings and with clauses waived; a pack that reads as before, once for all."""
+        """Evaluate the packs with readings applied and clauses waived. Results for unmodified packs are cached."""
         judged = []
         for number, (pack, made) in enumerate(zip(self.packs, edited(self.packs, readings), strict=True)):
             if made is pack and number not in self.plain:
                 self.plain[number] = judge_by_reference(pack, self.deployment)[0]
             outcomes = self.plain[number] if made is pack else judge_by_reference(made, self.deployment)[0]
             asked = _waived(made, waived)
-            # A waived clause has another cap, and the outcome it had.
+            # Waiving a clause changes its cap but not its outcome.
             judged.append((asked, ends_of(asked, outcomes.outcomes, outcomes.applies)))
         return judged
 
     def _together(self, in_the_way: Sequence[InTheWay], others: Sequence[str]) -> tuple[Reading, ...]:
-        """Return one reading for each clause, the cheapest that stands with those before it; none where one of them does for it, too."""
+        """Choose for each clause the smallest reading compatible with earlier choices, skipping clauses that those already resolve."""
         chosen: list[Reading] = []
         for number, one in enumerate(in_the_way):
             if any(one.finding.clause.id in reading.also for reading in chosen):
@@ -198,7 +199,7 @@ class _Issuer:
 
 
 def _own(clause: Clause, ids: Iterable[str]) -> Condition:
-    """Return when a clause applies by its own text: `select` puts "the prevailing clause does not apply" behind it."""
+    """Return a clause's own scope, without the precedence conditions that `select` appends."""
     if any(one.clause in ids for one in clause.yields_to):
         assert isinstance(clause.applies, All)
         return clause.applies.parts[0]
@@ -212,13 +213,13 @@ def _reading(part: str, clause: Clause, rewording: Rewording) -> Reading:
 
 
 def _asked_for(reading: Reading) -> object:
-    """Return what a reading asks for: one value excepted by one test of a clause or by another is the same request."""
+    """Return a key that identifies equivalent readings, such as the same value allowed by different tests."""
     values = [changed_value(edit) for edit in reading.edits if not edit.table]
     return reading.part, tuple(values) if values and None not in values and len(values) == len(reading.edits) else reading.edits
 
 
 def _caps(clause: Clause, pack: Pack, level: Level) -> list[Reading]:
-    """Return the reading that leaves the next tier that will do; the best tier of all is the waiver of the whole clause."""
+    """Return the reading that raises the cap to the next sufficient tier. The best tier is excluded, because that is a waiver."""
     assert clause.caps is not None
     rank = pack.tier_rank(clause.caps)
     for steps in range(1, rank):

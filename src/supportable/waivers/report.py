@@ -1,7 +1,6 @@
-"""Other readings of clauses -> text or JSON (schema `supportable/other-readings/1`): who would have to read what otherwise, cheapest first.
+"""Renders the why-not report as text or JSON (schema `supportable/other-readings/1`).
 
-In: a judgement, the level asked for, and the standpoints of the issuers below it. Out: text. What one would get wrong: what is to be looked
-at first stands apart from what could be negotiated, for it may turn out well.
+Unchecked requirements are listed separately from blocking ones, because they may turn out to be met.
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
-"""A condition that came out against a wish x a deployment -> how else it could read, so that it no longer does, cheapest first.
+"""Searches for the smallest edits that stop a condition from having the unwanted result for a deployment.
 
-In: a condition (`requires`, or `applies`), the tables it asks as `select` left them, and whether it is wished to hold. Out: `Rewording`s,
-each with its edits of the text. Edits are made only where the facts of the deployment stand against the wish: a value added to or taken
-from a test, a bound moved just past the fact, a cell or a row of a table, a test taken out. Cheaper is: fewer edits, then milder
-kinds (the order of `KINDS`), then fewer steps; the order is added up over the edits, so that the search may stop at the first it finds.
-What one would get wrong: a fact that nobody looked at is no edit. A rewording that leaves a condition UNKNOWN counts; `truth` says so.
+Only parts that the facts contradict are edited: a value is added or removed, a bound is moved just past the fact, a table cell or row is
+changed, or a test is removed. Cost is the number of edits, then their severity (the order of `KINDS`), then their distance. Costs add up,
+so a best-first search can stop early.
+
+An unknown fact never causes an edit. A rewording that leaves the condition UNKNOWN is accepted, and `truth` shows that.
 """
 
 from __future__ import annotations
@@ -39,13 +39,13 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.evaluate import evaluate
 
 KINDS = ("value", "bound", "cell", "ending", "exception", "test", "row", "cap", "waived")
-"""What an edit changes, the mildest first.
+"""The kinds of edit, mildest first.
 
-A value of a test; a bound; a cell of a row; the end of a row; one value excepted from a test that takes every one; a test taken out; a row
-added or taken out; the tier that is left where a clause does not hold; the whole clause.
+They change a value of a test, a bound, a table cell, or a row's end date; exclude one value from a test that accepts any; remove a test;
+add or remove a row; change the cap; or waive the whole clause.
 """
 FOUND_MAX = 4
-"""So many rewordings of a condition are looked for."""
+"""The maximum number of rewordings per condition."""
 _TRIED_MAX = 200
 _ROWS_MAX = 3
 _CELLS_MAX = 2
@@ -56,9 +56,9 @@ _EXCLUSIVE = {"at_least": "above", "above": "above", "at_most": "below", "below"
 
 
 class Edit(NamedTuple):
-    """One change of a text: its kind, by how many steps, and the test before and after; `None` where there is none.
+    """One edit: its kind, its distance, and the test before and after (`None` if absent).
 
-    In a table, `table` and `row` say where. A row that is added has its cells in `after`, and in `row` the one that comes nearest, if any.
+    For a table, `table` and `row` locate it. An added row has its cells in `after`, and the closest existing row, if any, in `row`.
     """
 
     kind: str
@@ -70,7 +70,7 @@ class Edit(NamedTuple):
 
 
 class Cost(NamedTuple):
-    """What edits cost: how many, how grave their kinds are together, how many steps together."""
+    """The cost of edits: their number, total severity and total distance."""
 
     edits: int = 0
     kinds: int = 0
@@ -83,7 +83,7 @@ def cost_of(edits: Sequence[Edit]) -> Cost:
 
 
 def changed_value(edit: Edit) -> tuple[str, Value | _Absent] | None:
-    """Return the field and the value for which a test comes out otherwise after an edit, where it is one value."""
+    """Return the field and value whose result an edit changes, if it is a single value."""
     before, after = edit.before, edit.after
     if isinstance(before, Not) and isinstance(after, Not):
         before, after = before.part, after.part
@@ -97,7 +97,7 @@ def changed_value(edit: Edit) -> tuple[str, Value | _Absent] | None:
 
 
 class Rewording(NamedTuple):
-    """A condition as it would read, the tables that read otherwise, the edits, and what it comes to for the deployment."""
+    """A modified condition with its modified tables, the edits, and its truth for the deployment."""
 
     condition: Condition
     tables: Mapping[str, Matrix]
@@ -114,7 +114,7 @@ class _Step(NamedTuple):
 def rewordings(
     condition: Condition, wish: bool, tables: Mapping[str, Matrix], deployment: Deployment, limit: int = FOUND_MAX
 ) -> tuple[Rewording, ...]:
-    """Return rewordings under which a condition no longer comes out against the wish: those with the fewest edits, cheapest first."""
+    """Return the rewordings with the fewest edits under which a condition no longer contradicts `wish`, cheapest first."""
     wished, against = (TRUE, FALSE) if wish else (FALSE, TRUE)
     found: list[Rewording] = []
     numbers = count()
@@ -133,7 +133,7 @@ def rewordings(
         editing = _Editing({**tables, **now.tables}, deployment)
         for step in editing.steps(now.condition, wish, None, False):
             edits = _with(now.edits, step.edits)
-            # A test that every deployment passes, or none, is no other reading but no clause.
+            # A condition that has become constant is a waiver, not a rewording.
             key = frozenset(Counter(edits).items())
             if key in seen or step.condition == Always(wished):
                 continue
@@ -153,7 +153,7 @@ def rewordings(
 
 
 def _with(edits: tuple[Edit, ...], more: tuple[Edit, ...]) -> tuple[Edit, ...]:
-    """Return edits and more of them; a bound that is moved on, for another machine, is moved once, and further."""
+    """Combine edits. Moving the same bound again, for another machine, extends the earlier edit."""
     made = list(edits)
     for edit in more:
         moved = edit.kind == "bound" or (edit.kind == "cell" and isinstance(edit.after, Order))
@@ -169,14 +169,14 @@ def _with(edits: tuple[Edit, ...], more: tuple[Edit, ...]) -> tuple[Edit, ...]:
 
 
 class _Editing:
-    """The single edits of one text: what stands against the wish is found again after each."""
+    """Generates single edits. The caller evaluates the condition again after each."""
 
     def __init__(self, tables: Mapping[str, Matrix], deployment: Deployment) -> None:
         self.tables = tables
         self.deployment = deployment
 
     def steps(self, condition: Condition, wish: bool, item: Item | None, negated: bool) -> Iterator[_Step]:
-        """Yield the edits of a condition that bring it nearer to the wish; none where it does not stand against it."""
+        """Yield the edits that move a condition towards `wish`, or none if it does not contradict it."""
         if not self._against(condition, wish, item):
             return
         match condition:
@@ -191,7 +191,7 @@ class _Editing:
                 yield from self._parts(condition, parts, wish, item, negated)
             case Every(listing, part) | Some(listing, part):
                 against = [one for one in self.deployment.listing(listing).items if self._against(part, wish, one)]
-                # Where all must change, the first is as good as any to begin with.
+                # If every item must change, starting with the first is sufficient.
                 for one in against[:1] if isinstance(condition, Every) is wish else against:
                     for step in self.steps(part, wish, one, negated):
                         yield step._replace(condition=_over(condition, step.condition))
@@ -231,7 +231,7 @@ class _Editing:
                 yield step._replace(condition=_joined(condition, number, step.condition))
 
     def _table(self, matrix: Matrix, wish: bool, item: Item | None) -> Iterator[_Step]:
-        """Yield the edits of a table: of the first row that stands against the wish, or of the rows that come nearest to what is wished."""
+        """Yield edits to the first row that contradicts `wish`, or to the rows that come closest to matching."""
         for number, row in enumerate(matrix.rows):
             if row.listed is not wish and self._row(row, item) == ([], False):
                 yield from self._without(matrix, number, item)
@@ -256,7 +256,7 @@ class _Editing:
         return [number for number, truth in truths if truth is FALSE], any(truth is UNKNOWN for _, truth in truths)
 
     def _without(self, matrix: Matrix, number: int, item: Item | None) -> Iterator[_Step]:
-        """Yield the edits under which a row that matches says nothing of this combination any more, or still lists what it did."""
+        """Yield edits that stop a row from matching this combination, or that remove its end date."""
         row = matrix.rows[number]
         before, after = matrix.rows[:number], matrix.rows[number + 1 :]
         if row.over:
@@ -284,7 +284,7 @@ class _Editing:
         )
 
     def _near(self, matrix: Matrix, item: Item | None) -> list[tuple[int, tuple[Edit, ...], tuple[Is | Order | Present | None, ...]]]:
-        """Return the rows that would list the combination with the fewest other cells."""
+        """Return the rows that would match with the fewest changed cells."""
         found = []
         for number, row in enumerate(matrix.rows):
             differing, _ = self._row(row, item)
@@ -303,7 +303,7 @@ class _Editing:
         return sorted(found, key=lambda one: cost_of(one[1]))[:_ROWS_MAX]
 
     def _cell(self, cell: Is | Order | Present, item: Item | None) -> Iterator[tuple[Is | Order | Present, int]]:
-        """Yield the cell that takes the value, too, with the steps; none for a text that is unlike what stands there."""
+        """Yield the cell widened to accept the value, with the distance. Dissimilar text is not proposed."""
         value = self._value(cell.field, item)
         for other, _, steps in _tests(cell, True, value):
             strange = FIELDS[cell.field].kind == "text" and isinstance(cell, Is) and _likeness(value, cell.values) < _ALIKE
@@ -315,7 +315,7 @@ class _Editing:
     def _listing_it(
         self, matrix: Matrix, near: Sequence[tuple[int, tuple[Edit, ...], tuple[Is | Order | Present | None, ...]]], item: Item | None
     ) -> Iterator[_Step]:
-        """Yield the table with one row more: like the nearest row where there is one, of the facts alone where there is none."""
+        """Yield the table with one added row, based on the closest row if there is one, or else on the facts alone."""
         like = matrix.rows[near[0][0]] if near else None
         cells: list[Is | Order | Present | None] = []
         for number, column in enumerate(matrix.columns):
@@ -346,7 +346,7 @@ def _edit(kind: str, steps: int, before: Condition, after: Condition, negated: b
 
 
 def _tests(test: Is | Order | Present, wish: bool, value: Value | _Absent | None) -> Iterator[tuple[Condition, str, int]]:
-    """Yield the tests that come out as wished for a value for which this one does not, each with the kind of the edit and its steps."""
+    """Yield variants of a test that give the wished result for a value, each with the kind and distance of the edit."""
     if value is None:
         return
     field = test.field
@@ -362,7 +362,7 @@ def _tests(test: Is | Order | Present, wish: bool, value: Value | _Absent | None
         case Order(_, operator, bound):
             steps = _distance(field, value, (bound,))
             if not _in_order(field, value, bound):
-                # No bound of that order takes a value of another.
+                # The value is not comparable with the bound, so it must be allowed explicitly.
                 yield Any((test, Is(field, (value,)))), "value", _FAR
             elif value is not ABSENT:
                 yield Order(field, (_INCLUSIVE if wish else _EXCLUSIVE)[operator], value), "bound", steps
@@ -373,7 +373,7 @@ def _tests(test: Is | Order | Present, wish: bool, value: Value | _Absent | None
 
 
 def _distance(field: str, value: Value | _Absent, values: Sequence[Value | _Absent]) -> int:
-    """Return how many steps a value lies from the nearest of others: in its family, as numbers, as days, as texts from 1 to 9."""
+    """Return the distance to the closest of `values`: in releases, numbers or days, or for text from 1 to 9."""
     kind = FIELDS[field]
     if kind.kind == "text":
         return max(1, round(_FAR * (1 - _likeness(value, values))))
@@ -383,7 +383,7 @@ def _distance(field: str, value: Value | _Absent, values: Sequence[Value | _Abse
 
 
 def _in_order(field: str, value: Value | _Absent, other: Value | _Absent) -> bool:
-    """Whether two values of a field stand in one order."""
+    """Whether two values of a field are comparable."""
     if value is ABSENT or other is ABSENT:
         return False
     one, two = FIELDS[field].order_key(value), FIELDS[field].order_key(other)
@@ -402,14 +402,14 @@ def _between(field: str, value: Value, other: Value) -> int:
 
 
 def _days(one: str, other: str) -> int:
-    # Imported here because few tests ask for a day, and the command must start fast.
+    # Imported late to keep start-up fast; few tests compare dates.
     from datetime import date
 
     return abs((date.fromisoformat(one) - date.fromisoformat(other)).days)
 
 
 def _likeness(value: Value | _Absent | None, values: Sequence[Value | _Absent]) -> float:
-    # Imported here because few tests ask for a text, and the command must start fast.
+    # Imported late to keep start-up fast; few tests compare text.
     from difflib import SequenceMatcher
 
     texts = [one.casefold() for one in values if isinstance(one, str)]
@@ -423,7 +423,7 @@ def _not(part: Condition) -> Condition:
 
 
 def _joined(condition: All | Any, number: int, part: Condition) -> Condition:
-    """Return an `all` or `any` with another part; a part that says nothing is left out, one that says everything is all that is left."""
+    """Replace one part of an `all` or `any`, and simplify it if that part is constant."""
     neutral = TRUE if isinstance(condition, All) else FALSE
     if isinstance(part, Always) and part.truth is not neutral:
         return part

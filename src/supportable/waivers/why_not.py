@@ -1,8 +1,4 @@
-"""The use case of other readings: evidence and packs -> which clause, read differently, would do; and a letter that asks for it.
-
-In: paths, a level, and which policies count. Out: `Asked` with its texts; the letter for one clause. Waivers among the evidence count, as
-in `check`: what is excepted already stands in nobody's way.
-"""
+"""The operations behind `explain --why-not` and `waiver request`. As in `check`, waivers in the evidence apply."""
 
 from __future__ import annotations
 
@@ -27,7 +23,7 @@ FORMATS = ("text", "json")
 
 
 class Asked(NamedTuple):
-    """What was asked and found: issuers below the level with other readings, and of all issuers the verdicts."""
+    """The result of a why-not query: all verdicts, the requested level, and the vendors below it."""
 
     judgement: Judgement
     level: Level
@@ -35,12 +31,12 @@ class Asked(NamedTuple):
 
     @property
     def speaks(self) -> bool:
-        """Whether any document says, or may say, anything about the deployment."""
+        """Whether any document covers, or may cover, the deployment."""
         return any(one.applies for one in self.judgement.verdicts)
 
 
 def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> Asked:
-    """Read evidence and find what would have to read otherwise for the level."""
+    """Read evidence and find the rule changes that would reach the level."""
     ground = checking.prepared(paths, question)
     verdicts = judge(ground.deployment, ground.compiled, ground.standings)
     judgement = Judgement(
@@ -62,7 +58,7 @@ def render(asked: Asked, form: str, width: int = 80) -> str:
 
 
 class Letter(NamedTuple):
-    """A request as Markdown, and the other clauses of its issuer that are in the way of the level."""
+    """A request in Markdown, and the vendor's other blocking clauses."""
 
     text: str
     others: tuple[str, ...]
@@ -99,7 +95,7 @@ def _finding(clause: str, verdicts: Sequence[Verdict], compiled: Sequence[Compil
 
 
 def _check_in_the_way(finding: Finding, level: Level, name: str, standings: Sequence[WaiverStatus]) -> None:
-    """Refuse a clause that no exception would help with, in one sentence that says why."""
+    """Raise `UsageError` for a clause that a waiver would not help with."""
     clause = finding.clause
     see = "`supportable explain --why-not LEVEL PATH` lists the blocking rules"
     if clause.kind != "requirement":

@@ -1,4 +1,4 @@
-"""Another reading of a clause -> words, as reports and letters write it: what would read how, and how it reads now."""
+"""Describes a proposed rule change in words, for reports and letters."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _VALUES_MAX = 6
 
 
 def reading_words(reading: Reading, pack: Pack) -> str:
-    """Return a reading as what follows "it would not be in the way"; `pack` is the one the clause stands in."""
+    """Describe a reading as an "if" phrase. `pack` is the pack of its clause."""
     if reading.waives:
         return "if the whole rule were waived for this deployment"
     if reading.part == "caps":
