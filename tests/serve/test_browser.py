@@ -24,7 +24,7 @@ OWN_EXPORT = {
     "mimeType": "text/csv",
     "buffer": f"Customer,Cluster,Server,OS,Cluster software,Hypervisor\n{''.join(_ROWS)}".encode(),
 }
-NO_PAGES = ("/api/", "/static/", "/healthz", "/files/", "/ticket", ".csv", "/waiver-request", "/sign-in")
+NO_PAGES = ("/api/", "/static/", "/healthz", "/metrics", "/files/", "/ticket", ".csv", "/waiver-request", "/sign-in")
 PAGES = [
     *(
         one.path.format(deployment="shown", case="mail-1", fleet="shown", pack="suse-sap-ha", system=ROW)

@@ -24,10 +24,10 @@ def path_of(route, **parts):
 
 
 def test_nothing_is_shown_without_a_key(console):
-    """Every route but four needs a key; the cookie does not open the API, nor a token the pages."""
+    """Every route but five needs a key; the cookie does not open the API, nor a token the pages."""
     free = {one.path for one in ROUTES if console.anybody.request(one.method, path_of(one)).status_code != 401}
 
-    assert free | {"/sign-in"} == {"/sign-in", "/healthz", "/static/{name}", "/api/v1/openapi.json"}
+    assert free | {"/sign-in"} == {"/sign-in", "/sign-in/callback", "/healthz", "/static/{name}", "/api/v1/openapi.json"}
     assert console.pages.get("/api/v1/local/cases").status_code == console.api.get(f"{console.origin}/cases").status_code == 401
 
 

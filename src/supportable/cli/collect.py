@@ -1,22 +1,33 @@
-"""`supportable collect`: arguments -> one call of `evidence/collect` -> text and exit code.
+"""`supportable collect`: collect this node's evidence, and optionally send it to a team server.
 
-In: words somebody typed, the clock, the environment. Out: text on standard output; what is being asked goes to standard error, on a
-terminal only. Exit codes: 0 all that is on this machine was collected, 10 a part of it could not be, 3 no cluster service was found.
+Exit codes: 0 everything on this machine was collected, 10 some items could not be, 3 no cluster service was found.
 """
 
 from __future__ import annotations
 
 import argparse
+import json
 import math
 import os
 import platform
 import sys
 import time
+from collections.abc import Callable
+from contextlib import ExitStack
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
-from supportable.cli.terminal import MET, NOT_MET, NOTHING, one_of, print_report, progress, width
-from supportable.errors import UsageError
+from supportable.cli.terminal import MET, NOT_MET, NOTHING, one_of, print_report, progress, remark, width
+from supportable.errors import UsageError, reason_of
 from supportable.evidence import collect
 from supportable.evidence.collectors.script import script
+from supportable.pages.words import printable
+
+_RESULTS = {
+    "changed": "its facts were updated",
+    "unchanged": "nothing changed",
+    "outdated": "ignored, because a newer bundle was already sent",
+}
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -35,6 +46,16 @@ def arguments(parser: argparse.ArgumentParser) -> None:
         help="print the few commands to run by hand for a product, with `--windows` those for Windows; `--script list` names the products",
     )
     parser.add_argument("--time-limit", metavar="SECONDS", help="no command may take longer than this (default: see `--list`)")
+    parser.add_argument("--send", metavar="URL", help="send the bundle to this team server; it is saved only with `-o`")
+    parser.add_argument(
+        "--token-file", metavar="FILE", help="the token for `--send` (default: the variable SUPPORTABLE_TOKEN, or /etc/supportable/token)"
+    )
+    parser.add_argument("--bundle", metavar="FILE", help="with `--send`: send this existing bundle instead of collecting")
+    parser.add_argument(
+        "--schedule",
+        action="store_true",
+        help="with `--send`: print a script that installs a daily systemd timer or Windows scheduled task",
+    )
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text or json (default: text)")
 
 
@@ -42,6 +63,10 @@ def run(options: argparse.Namespace) -> int:
     """Collect on this machine, or print what collects."""
     one_of(options.format, ("text", "json"), "format")
     limit_s = _limit(options.time_limit)
+    _check_sending(options)
+    if options.schedule or options.bundle:
+        print_report(_schedule(options) if options.schedule else _receipt(_sender(options)(Path(options.bundle)), options.format))
+        return MET
     if options.script is not None:
         if options.output or options.list or options.format != "text":
             raise UsageError("`--script` only prints commands", None, "leave out `-o`, `--list` and `--format`")
@@ -61,14 +86,78 @@ def run(options: argparse.Namespace) -> int:
         return MET
     if not sys.platform.startswith("linux"):
         raise UsageError(f"nothing is known about collecting on `{sys.platform}`", None, "run it on a Linux node, or print `--windows`")
+    return _collect(options, limit_s)
+
+
+def _collect(options: argparse.Namespace, limit_s: float | None) -> int:
+    send = _sender(options) if options.send else None
     host, when = platform.node() or "localhost", time.time()
     stamp = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(when))
-    place = options.output or f"supportable-{host}-{stamp.replace('-', '').replace(':', '')}.tar.gz"
-    collection = collect.collect(place, host, when, stamp, os.environ, limit_s, _told, login=options.login)
-    print_report(collect.report(collection, options.format, width(), os.geteuid() == 0))
-    if not collection.cluster:
-        return NOTHING
-    return NOT_MET if collection.manifest.ended("failed", "timed-out", "not-permitted", "too-large") else MET
+    name = f"supportable-{host}-{stamp.replace('-', '').replace(':', '')}.tar.gz"
+    with ExitStack() as stack:
+        place = options.output or (str(Path(stack.enter_context(TemporaryDirectory()), name)) if send else name)
+        collection = collect.collect(place, host, when, stamp, os.environ, limit_s, _show_progress, login=options.login)
+        failed = collection.manifest.ended("failed", "timed-out", "not-permitted", "too-large")
+        if send is None:
+            print_report(collect.report(collection, options.format, width(), os.geteuid() == 0))
+        else:
+            for item in failed:
+                remark(printable(f"not collected: {item.how}: {item.reason}"))
+            print_report(_receipt(send(Path(place)), options.format))
+    return NOTHING if not collection.cluster else NOT_MET if failed else MET
+
+
+def _check_sending(options: argparse.Namespace) -> None:
+    if not options.send:
+        if options.schedule or options.bundle or options.token_file:
+            raise UsageError(
+                "`--schedule`, `--bundle` and `--token-file` need `--send`", None, "add `--send URL` with your server's address"
+            )
+    elif options.list or options.script is not None or (options.schedule and options.bundle):
+        raise UsageError(
+            "`--list`, `--script`, `--schedule` and `--bundle` cannot be combined here", None, "use `--send` with one of the last two"
+        )
+    elif options.output and (options.schedule or options.bundle or not options.output.endswith((".tar.gz", ".zip"))):
+        raise UsageError("with `--send`, `-o` saves the new bundle as a .tar.gz or .zip", None, "leave out `-o`, or give such a file")
+    elif (options.windows or sys.platform == "win32") and not (options.schedule or options.bundle):
+        raise UsageError("on Windows a PowerShell script collects and sends", None, "add `--schedule` to print it")
+
+
+def _sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]]:
+    """Check the address and the token before anything is collected, and return a function that sends a bundle."""
+    from supportable.evidence.collectors import sending
+
+    server, token = sending.server_of(options.send), sending.read_token(options.token_file, os.environ)
+
+    def send(bundle: Path) -> dict[str, str]:
+        try:
+            data = bundle.read_bytes()
+        except OSError as error:
+            raise UsageError(
+                f"`{bundle}` cannot be read: {reason_of(error)}", None, "give a .tar.gz or .zip of `supportable collect`"
+            ) from None
+        return sending.send(data, server, token, waiting=lambda text: remark(printable(text)))
+
+    return send
+
+
+def _receipt(receipt: dict[str, str], form: str) -> str:
+    if form == "json":
+        return json.dumps(receipt) + "\n"
+    result = _RESULTS.get(receipt["result"], receipt["result"])
+    return printable(f"Sent the evidence of {receipt['node']} for the deployment {receipt['deployment']}: {result}.") + "\n"
+
+
+def _schedule(options: argparse.Namespace) -> str:
+    from supportable.evidence.collectors import schedule, sending
+    from supportable.files.installation import launch_command
+
+    server = sending.server_of(options.send)
+    if options.windows or sys.platform == "win32":
+        return schedule.windows_script(server, login=options.login)
+    token = Path(options.token_file or sending.TOKEN_FILE).absolute()
+    more = [*(["--login"] if options.login else []), *([f"--time-limit={options.time_limit}"] if options.time_limit else [])]
+    return schedule.systemd_script([*launch_command(), "collect", f"--send={server}", f"--token-file={token}", *more])
 
 
 def _limit(text: str | None) -> float | None:
@@ -83,5 +172,5 @@ def _limit(text: str | None) -> float | None:
     return seconds
 
 
-def _told(how: str) -> None:
-    progress(f"asking: {how}")
+def _show_progress(how: str) -> None:
+    progress(f"collecting: {how}")

@@ -9,6 +9,7 @@ from importlib.util import find_spec
 
 from supportable.cli.terminal import MET, remark
 from supportable.errors import SupportableError
+from supportable.files.installation import install_command
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -20,7 +21,7 @@ def run(options: argparse.Namespace) -> int:
     """Serve until the client closes standard input."""
     # Version 1 of the SDK has no `mcp_types`.
     if find_spec("mcp") is None or find_spec("mcp_types") is None:
-        raise SupportableError("this command needs the MCP SDK: run `pip install '.[mcp]'` in the folder of supportable")
+        raise SupportableError(f"this command needs the MCP SDK: run `{install_command('mcp')}`")
     from supportable.advisor import Advisor
     from supportable.mcp.server import Server
 

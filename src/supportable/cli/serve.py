@@ -1,4 +1,4 @@
-"""`supportable serve`: start the console, and look after its data. Its libraries are an extra, imported when a command needs them."""
+"""`supportable serve`: start the console, for one person or a team. Its libraries are an extra, imported when a command needs them."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from importlib.util import find_spec
 from pathlib import Path
 from threading import Thread
+from typing import TYPE_CHECKING
 
 from supportable.cli.question import packs_of
 from supportable.cli.serve_data import (
@@ -22,10 +23,16 @@ from supportable.cli.serve_data import (
 )
 from supportable.cli.terminal import MET, Command, one_of, print_report, remark
 from supportable.errors import SupportableError, UsageError
+from supportable.files.installation import install_command, launch_command
 from supportable.pages.words import counted
+from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Who
 from supportable.serve.kept import keys
 from supportable.serve.kept.database import open_database
 from supportable.serve.kept.folder import LOCAL, Folder
+from supportable.serve.kept.schema import STEPS
+
+if TYPE_CHECKING:
+    from supportable.serve.config import Settings
 
 PORT = 8910
 _LOOPBACK = {"127.0.0.1": "127.0.0.1", "localhost": "127.0.0.1", "::1": "::1"}
@@ -35,9 +42,9 @@ _LIBRARIES = ("starlette", "uvicorn", "python_multipart", "psutil", "icalendar")
 def commands() -> Mapping[str, Command]:
     """Return the commands of `serve`."""
     return {
-        "start": Command("start the console on this machine; `supportable serve` alone does the same", _start_arguments, _start),
+        "start": Command("start the console; `supportable serve` alone does the same", _start_arguments, _start),
         "link": Command("print a new link that signs in once", _person_arguments, _link),
-        "token": Command("print a new token for the API", _token_arguments, _token),
+        "token": Command("print a new token for the API, a node, Prometheus or an assistant", _token_arguments, _token),
         **data_commands(),
         "site": Command("write the pages of the policies as a static site", _site_arguments, _site),
         "unit": Command("print a systemd unit that runs the console for your user", _unit_arguments, _unit, machine=True),
@@ -50,40 +57,41 @@ def _person_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _person_argument(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--person", metavar="NAME", help="whose name entries carry (default: SUPPORTABLE_PERSON, or your user name)")
+    parser.add_argument(
+        "--person", metavar="NAME", help="the name recorded with your changes (default: SUPPORTABLE_PERSON, or your user name)"
+    )
 
 
 def _pack_argument(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="this pack too (repeatable)")
+    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also load this pack (repeatable)")
 
 
 def _unit_arguments(parser: argparse.ArgumentParser) -> None:
     store_arguments(parser)
     _pack_argument(parser)
-    parser.add_argument("--port", metavar="N", type=int, default=PORT, help=f"the port; 0 for any that is free (default: {PORT})")
+    parser.add_argument("--port", metavar="N", type=int, default=PORT, help=f"the port; 0 picks a free one (default: {PORT})")
+    parser.add_argument("--host", metavar="ADDRESS", default="127.0.0.1", help="listen on 127.0.0.1 (default) or ::1; others need `--url`")
+    parser.add_argument("--url", metavar="URL", default="", help="serve a team at this https:// address, behind a reverse proxy")
+    parser.add_argument("--config", metavar="FILE", help="a YAML file with sign-in, roles and notifications (docs/team.md)")
 
 
 def _start_arguments(parser: argparse.ArgumentParser) -> None:
     _unit_arguments(parser)
     _person_argument(parser)
-    parser.add_argument("--host", metavar="ADDRESS", default="127.0.0.1", help="127.0.0.1 (default) or ::1; others are refused")
     parser.add_argument("--in-container", action="store_true", help="listen on the container's address; publish it on 127.0.0.1 only")
     parser.add_argument("--no-browser", action="store_true", help="print the link, and do not open it")
     parser.add_argument("--no-link", action="store_true", help="print no link, as for a service whose output is logged")
 
 
-def _who(options: argparse.Namespace) -> keys.Who:
+def _who(options: argparse.Namespace) -> Who:
     from supportable.cli.case_shared import person
 
-    return keys.Who(LOCAL, person(options.person) or "me")
+    return Who(LOCAL, person(options.person) or "me")
 
 
-def _require_libraries() -> None:
-    missing = [one for one in _LIBRARIES if find_spec(one) is None]
-    if missing:
-        raise SupportableError(
-            f"the console needs the package `{missing[0]}`", None, "in the folder of supportable: pip install '.[serve]'"
-        )
+def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:
+    if missing := [name for name in names if find_spec(name) is None]:
+        raise SupportableError(f"the console needs the package `{missing[0]}`", None, f"install it: {install_command(extra)}")
 
 
 def _port(options: argparse.Namespace) -> int:
@@ -92,12 +100,21 @@ def _port(options: argparse.Namespace) -> int:
     return int(options.port)
 
 
+def _settings(options: argparse.Namespace) -> Settings:
+    """Return the checked settings. Other machines are served only at an HTTPS address, which needs a sign-in."""
+    from supportable.serve.config import OpenId, Settings, read_config, with_url
+
+    settings = with_url(read_config(Path(options.config)) if options.config else Settings(), options.url)
+    if options.host not in _LOOPBACK and not settings.url.startswith("https:"):
+        hint = f"for a team, see docs/team.md; for yourself, use `ssh -L {options.port}:127.0.0.1:{options.port} HOST` or `--in-container`"
+        raise UsageError(f"without `--url https://...` the console listens on this machine only, not on `{options.host}`", None, hint)
+    if isinstance(settings.sign_in, OpenId):
+        _require_libraries(("authlib", "httpx2"), "team")
+    return settings
+
+
 def _start(options: argparse.Namespace) -> int:
-    if options.host not in _LOOPBACK:
-        hint = (
-            f"it has no TLS. From another machine: `ssh -L {options.port}:127.0.0.1:{options.port} HOST`; in a container: `--in-container`"
-        )
-        raise UsageError(f"the console listens on this machine only, not on `{options.host}`", None, hint)
+    settings = _settings(options)
     _require_libraries()
     from supportable.files.cache import cache_folder
     from supportable.policy.question import Question
@@ -105,8 +122,17 @@ def _start(options: argparse.Namespace) -> int:
 
     folder, cache = folder_of(options), cache_folder(os.environ)
     question = Question(packs=tuple(map(absolute_path, packs_of(options))), cache=cache and absolute_path(cache))
-    host = "0.0.0.0" if options.in_container else _LOOPBACK[options.host]  # noqa: S104 - asked for by the switch
-    run_server(folder, question, host=host, port=_port(options), say=remark, ready=lambda: _greet(options, folder))
+    host = "0.0.0.0" if options.in_container else _LOOPBACK.get(options.host, options.host)  # noqa: S104 - requested by the option
+
+    def ready(port: int) -> None:
+        if settings.url:
+            listening = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+            print_report(f"The console listens on {listening} for {settings.url}, with its data in {folder.shown}. Ctrl-C stops it.\n")
+        else:
+            _greet(options, folder)
+        sys.stdout.flush()
+
+    run_server(folder, question, settings, host=host, port=_port(options), say=remark, ready=ready)
     return MET
 
 
@@ -123,11 +149,12 @@ def _greet(options: argparse.Namespace, folder: Folder) -> None:
 
             Thread(target=webbrowser.open, args=(link,), daemon=True).start()
     print_report(f"A new link: supportable serve link{repeated_options(options)}\n")
-    sys.stdout.flush()
 
 
 def _new_link(options: argparse.Namespace, folder: Folder) -> str:
     with open_database(folder.database) as database:
+        if url := database.setting("url"):
+            raise UsageError("links do not sign in to a team server", None, f"open {url}")
         link = f"{database.setting('origin')}/sign-in?key={keys.make_link(database, _who(options))}"
         database.commit()
     return link
@@ -142,20 +169,36 @@ def _link(options: argparse.Namespace) -> int:
 
 
 def _token_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("name", metavar="NAME", help="what it is for; the page Access lists and revokes tokens")
-    parser.add_argument("--may", metavar="RIGHT", default="read", help=f"{', '.join(keys.RIGHTS)} (default: read)")
-    days = f"days until it ends, at most {keys.TOKEN_DAYS_MAX} (default: {keys.TOKEN_DAYS})"
+    parser.add_argument("name", metavar="NAME", help="its purpose; the Access page lists and revokes tokens")
+    parser.add_argument("--may", metavar="RIGHT", default="read", help=f"{', '.join(TOKEN_RIGHTS)} (default: read)")
+    days = f"days until it expires, at most {keys.TOKEN_DAYS_MAX} (default: {keys.TOKEN_DAYS})"
     parser.add_argument("--days", metavar="N", type=int, default=keys.TOKEN_DAYS, help=days)
+    parser.add_argument(
+        "--deployment", metavar="NAME", help="for `--may send`: the deployment, which the first report creates if it is new"
+    )
+    parser.add_argument(
+        "--owner", metavar="NAME", help="limit the token to this owner's systems; for `--may send`, the owner of a new deployment"
+    )
     _person_arguments(parser)
 
 
 def _token(options: argparse.Namespace) -> int:
+    from supportable.serve.access import audit, tokens
     from supportable.serve.kept.backup import require_console
 
-    one_of(options.may, tuple(keys.RIGHTS), "right")
-    require_console(folder := folder_of(options))
+    one_of(options.may, tuple(TOKEN_RIGHTS), "right")
+    if (options.may == "send") != bool(options.deployment):
+        raise UsageError("`--may send` and `--deployment` go together", None, "give both, or neither")
+    scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
+    if len(scope["deployment"]) > 120 or len(scope["owner"]) > 200:
+        raise UsageError("the name is too long", None, "a deployment has up to 120 characters, an owner up to 200")
+    is_current, who = require_console(folder := folder_of(options)) == len(STEPS), _who(options)
+    if not is_current and any(scope.values()):
+        raise UsageError("the data is from an earlier version", None, "start `supportable serve` once, which migrates it")
     with open_database(folder.database) as database:
-        token = keys.make_token(database, _who(options)._replace(may=options.may), name=options.name, days=options.days)
+        token, detail = tokens.create(database, who._replace(may=UNLIMITED), may=options.may, name=options.name, days=options.days, **scope)
+        if is_current:
+            audit.record(database, who, audit.TOKEN, detail, action="supportable serve token")
         database.commit()
     print_report(f"{token}\n")
     return MET
@@ -163,8 +206,8 @@ def _token(options: argparse.Namespace) -> int:
 
 def _site_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("folder", metavar="FOLDER", help="where to write it")
-    parser.add_argument("--force", action="store_true", help="replace files that are there")
-    parser.add_argument("--as-of", metavar="DATE", help="the day by which life cycles are coloured (default: today)")
+    parser.add_argument("--force", action="store_true", help="replace existing files")
+    parser.add_argument("--as-of", metavar="DATE", help="colour the life cycles as of this date (default: today)")
     _pack_argument(parser)
 
 
@@ -185,13 +228,15 @@ def _site(options: argparse.Namespace) -> int:
     save_files(files, options.force)
     for path, _ in files:
         path.chmod(0o644)  # a web server is to read them
-    print_report(f"{folder}: {counted(len(files), 'file')}; begin with {folder / 'index.html'}\n")
+    print_report(f"{folder}: {counted(len(files), 'file')}; open {folder / 'index.html'}\n")
     return MET
 
 
 def _unit(options: argparse.Namespace) -> int:
     from supportable.serve.unit import unit_for
 
-    command = [sys.executable, "-m", "supportable", "serve", "--no-link", f"--port={_port(options)}", *folder_options(folder_of(options))]
+    command = [*launch_command(), "serve", "--no-link", f"--port={_port(options)}", *folder_options(folder_of(options))]
+    command += [f"--url={url}", f"--host={options.host}"] if (url := _settings(options).url) else []
+    command += [f"--config={absolute_path(options.config)}"] if options.config else []
     print_report(unit_for([*command, *(f"--pack={absolute_path(pack)}" for pack in options.pack)]))
     return MET

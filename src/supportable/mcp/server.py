@@ -1,10 +1,11 @@
-"""The Model Context Protocol server, on standard input and output."""
+"""The Model Context Protocol server: on standard input and output, or for single HTTP requests of the console."""
 
 from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextvars import ContextVar
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ import anyio
 import yaml
 from jsonschema import Draft202012Validator
 from mcp.server import MCPServer
+from mcp.server.streamable_http_manager import StreamableHTTPSessionManager
 from mcp.types import CallToolResult, TextContent, Tool, ToolAnnotations
 
 from supportable.advisor import Advisor
@@ -30,6 +32,9 @@ _EXPECTED = {
     "minimum": "is below {}",
     "maximum": "is above {}",
 }
+MoreTools = Mapping[str, tuple[Mapping[str, Any], Callable[..., Reply]]]
+"""Further tools by name: an entry in the form of `tools.yaml`, and the function."""
+_MORE: ContextVar[MoreTools | None] = ContextVar("more_tools", default=None)
 
 
 class Server(MCPServer[None]):
@@ -40,7 +45,6 @@ class Server(MCPServer[None]):
         super().__init__("supportable", instructions=described["instructions"], version=version("supportable"), log_level="WARNING")
         self._tools = Tools(advisor)
         self._listed = {name: _tool(name, entry) for name, entry in described["tools"].items()}
-        self._validators = {name: Draft202012Validator(tool.input_schema) for name, tool in self._listed.items()}
         # The work is pure Python, so more threads would gain nothing. With one, no two calls fill a cache at once.
         self._worker = anyio.CapacityLimiter(1)
 
@@ -51,7 +55,20 @@ class Server(MCPServer[None]):
 
     async def list_tools(self) -> list[Tool]:
         """Return the tools."""
-        return list(self._listed.values())
+        return list(self._offered().values())
+
+    async def answer_request(self, scope: Any, receive: Any, send: Any, *, more_tools: MoreTools) -> None:
+        """Answer one ASGI request, which the caller has authorised. Nothing outlives it, so any server can take the next one."""
+        manager = StreamableHTTPSessionManager(self._lowlevel_server, stateless=True, json_response=True)
+        previous = _MORE.set(more_tools)
+        try:
+            async with manager.run():
+                await manager.handle_request(scope, receive, send)
+        finally:
+            _MORE.reset(previous)
+
+    def _offered(self) -> dict[str, Tool]:
+        return self._listed | {name: _tool(name, entry) for name, (entry, _) in (_MORE.get() or {}).items()}
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> CallToolResult:  # noqa: ARG002
         """Run a tool beside the protocol's loop, which goes on answering."""
@@ -60,15 +77,17 @@ class Server(MCPServer[None]):
 
     def _reply(self, name: str, arguments: Mapping[str, Any]) -> tuple[Reply, bool]:
         try:
-            if name not in self._listed:
-                raise unknown_word(name[:80], self._listed, "tool")
-            given = dict(_given(arguments, self._listed[name].input_schema))
-            for error in self._validators[name].iter_errors(given):
+            if name not in (offered := self._offered()):
+                raise unknown_word(name[:80], offered, "tool")
+            schema = offered[name].input_schema
+            given = dict(_given(arguments, schema))
+            for error in Draft202012Validator(schema).iter_errors(given):
                 # The validator's own message repeats the value, however large.
                 problem = _EXPECTED[str(error.validator)].format(error.validator_value).replace("'", "")
-                about = self._listed[name].input_schema["properties"][error.path[0]]["description"]
+                about = schema["properties"][error.path[0]]["description"]
                 raise UsageError(f"`{'/'.join(str(part)[:80] for part in error.path)}` {problem}", None, about)
-            return getattr(self._tools, name)(**{"with_" if key == "with" else key: value for key, value in given.items()}), False
+            run = getattr(self._tools, name) if name in self._listed else (_MORE.get() or {})[name][1]
+            return run(**{"with_" if key == "with" else key: value for key, value in given.items()}), False
         except SupportableError as error:
             return self._tools.refusal(error), True
         except Exception as error:

@@ -76,10 +76,16 @@ class Tools:
         advice = self._advisor.check(reading, as_of=as_of, focus=[focus] if isinstance(focus, str) else focus)
         answer, not_judged = advice.answer, advice.not_judged
         unread = [f"{file.file}: {file.reason}" for file in reading.unread]
-        reply: Reply = {"status": answer.status, "headline": answer.headline, "as_of": advice.judgement.as_of, "until": answer.until}
+        reply: Reply = {
+            "status": answer.status,
+            "headline": answer.headline,
+            "details": answer.details,
+            "as_of": advice.judgement.as_of,
+            "until": answer.until,
+        }
         reply |= {"note": "No rule read the facts in not_judged: the status says nothing about them." if not_judged else ""}
         reply |= {"not_judged": not_judged, "not_understood": [*dict.fromkeys(answer.not_understood)], "unread": unread}
-        reply |= _focused(advice) if advice.focus else _answered(advice, full=full)
+        reply |= _focused(advice) if advice.focus else answer_reply(advice, full=full)
         reply |= {"facts_read": [*_facts(reading.deployment)] if evidence else ()}
         return fitted(reply, first=("findings", "focus_rules", "not_covered", "unread"), room=_room(full))
 
@@ -189,7 +195,8 @@ def _finding(problem: Problem, *, full: bool) -> Reply:
     return {**found, "where": places if full else places[:PLACES], **source}
 
 
-def _answered(advice: Advice, *, full: bool) -> Reply:
+def answer_reply(advice: Advice, *, full: bool) -> Reply:
+    """Return the parts of an answer below its headline."""
     answer = advice.answer
     return {
         "findings": [_finding(problem, full=full) for problem in answer.findings],

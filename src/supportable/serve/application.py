@@ -1,26 +1,41 @@
-"""All routes of the console -> the ASGI application."""
+"""Assembles the ASGI application from all routes."""
 
 from __future__ import annotations
+
+from functools import partial
 
 from starlette.requests import Request
 from starlette.responses import Response
 
-from supportable.serve.api import openapi
+from supportable.serve.api import assistants, metrics, openapi
 from supportable.serve.api.replies import problem
+from supportable.serve.config import Settings
 from supportable.serve.console import Console
 from supportable.serve.refusals import Refusal
-from supportable.serve.views import access, api_reference, ask, cases, deployments, fleets, frame, policies, systems
+from supportable.serve.views import (
+    access,
+    administration,
+    api_reference,
+    ask,
+    cases,
+    deployments,
+    fleets,
+    frame,
+    policies,
+    sign_in,
+    systems,
+)
+from supportable.serve.web.calls import is_for_programs
 from supportable.serve.web.dispatch import Dispatcher
 
-ROUTES = tuple(
-    route for one in (ask, frame, access, api_reference, systems, deployments, cases, fleets, policies, openapi) for route in one.ROUTES
-)
+_PAGES = (ask, frame, sign_in, access, administration, api_reference, systems, deployments, cases, fleets, policies)
+ROUTES = tuple(route for module in (*_PAGES, openapi, metrics, assistants) for route in module.ROUTES)
 
 
 def application(console: Console) -> Dispatcher:
-    """Return what answers the requests to a console."""
-    return Dispatcher(console, ROUTES, refuse=_refuse)
+    """Return the application of a console."""
+    return Dispatcher(console, ROUTES, refuse=partial(_refuse, console.settings))
 
 
-def _refuse(request: Request, refusal: Refusal) -> Response:
-    return problem(refusal) if request.scope["path"].startswith("/api/") else frame.refused(refusal)
+def _refuse(settings: Settings, request: Request, refusal: Refusal) -> Response:
+    return problem(refusal) if is_for_programs(request.scope["path"]) else sign_in.refused(settings, request, refusal)

@@ -22,6 +22,8 @@ from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
 from supportable.files.archive import archive
 from supportable.serve import clock, components, deployments, entries, learning, nodes
+from supportable.serve.access import audit, visibility
+from supportable.serve.access.people import everybody
 from supportable.serve.asking import AS_OF
 from supportable.serve.kept import replies
 from supportable.serve.kept.database import Row
@@ -56,16 +58,21 @@ def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = F
     """Return cases, narrowed by what is given."""
     with call.cases() as store:
         rows, today = casework.listed(store), clock.today()
+    is_visible = visibility.visible_cases(call.database, call.who)
     return [
-        one
-        for one in rows
-        if brief.is_wanted(one.summary, today, owner=owner, is_open=is_open, late=late)
-        and (not ticket or one.summary.get("ticket") == ticket)
+        row
+        for row in rows
+        if is_visible(row.case)
+        and brief.is_wanted(row.summary, today, owner=owner, is_open=is_open, late=late)
+        and (not ticket or row.summary.get("ticket") == ticket)
     ]
 
 
 def people(call: Call) -> list[str]:
-    """Return those who can have work here: who is signed in or has a token, and who owns a case."""
+    """Return those who can be given the case of the address: on a team server only people who may change it."""
+    if call.console.settings.url:
+        able = (person.who(call.console.settings).acting("write") for person in everybody(call.database))
+        return [who.person for who in able if visibility.sees_case(call.database, who, call.part("case"))]
     signed_in = [row[0] for row in call.database.rows("SELECT DISTINCT person FROM keys WHERE tenant = ?", call.who.tenant)]
     names = (*(str(row.summary.get("owner") or "") for row in listed(call)), *signed_in, call.who.person)
     return sorted({name.casefold(): name for name in names if name}.values(), key=str.casefold)
@@ -130,7 +137,15 @@ def open_case(call: Call) -> CaseFile:
     with call.cases() as store, call.at_most_once():
         # One at a time, or two cases of one deployment would be given the same number.
         call.database.begin()
-        return _kept(call, casework.open_case(store, opening, clock.now(), Beside(call.who.person)))
+        owner = deployments.owner_of(call, call["deployment"])
+        case = _kept(call, casework.open_case(store, opening, clock.now(), Beside(call.who.person)))
+    call.database.write(
+        """INSERT INTO case_systems VALUES (?, ?, ?, ?)
+        ON CONFLICT (tenant, case_id) DO UPDATE SET deployment = excluded.deployment, owner = excluded.owner""",
+        *(call.who.tenant, case.id, call["deployment"], owner),
+    )
+    call.audit(audit.CHANGE, f"Opened the case {case.id}")
+    return case
 
 
 def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
@@ -138,6 +153,7 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
     case, kind = load(call), call["kind"]
     if receipts is not None and receipt_of(case) not in receipts:
         raise changed_meanwhile("case")
+    call.audit(audit.DELETION if kind == "forget" else audit.CHANGE, f"Case {case.id}: added an entry ({kind})")
     for one in call["attached"]:
         if one.path.stat().st_size > evidence.FILE_MOST:
             raise Refusal(413, f"`{one.name}` is larger than {evidence.FILE_MOST // MB} MB", "cut out the part that shows it")
@@ -195,7 +211,9 @@ def _trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, wh
 def import_case(call: Call) -> str:
     """Keep an exported case, or its continuation; the same again changes nothing."""
     upload = call["file"].path
-    return call.console.readers.start(partial(tasks.import_case, call.console.folder.cases_of(call.who.tenant), upload)).result()
+    case = call.console.readers.start(partial(tasks.import_case, call.console.folder.cases_of(call.who.tenant), upload)).result()
+    call.audit(audit.CHANGE, f"Imported the case {case}")
+    return case
 
 
 def packet(call: Call) -> Response:
@@ -221,6 +239,7 @@ def _handed_out(call: Call, data: bytes, *, what: str, name: str) -> Response:
     insert = """INSERT INTO handed_out (tenant, case_id, at, person, what, digest, ordinal)
         SELECT ?, ?, ?, ?, ?, ?, coalesce(max(ordinal), 0) + 1 FROM handed_out WHERE tenant = ? AND case_id = ?"""
     call.database.write(insert, *values, *values[:2])
+    call.audit(audit.EXPORT, f"Downloaded {name}")
     return download(data, name)
 
 

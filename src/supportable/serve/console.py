@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Callable, Hashable
 from concurrent.futures import Future
 from functools import cached_property
 from threading import BoundedSemaphore
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from supportable.advisor import Advisor
 from supportable.policy.load import whole_packs
 from supportable.policy.question import Question
 from supportable.serve import clock
-from supportable.serve.config import Settings
+from supportable.serve.config import OpenId, Settings
 from supportable.serve.kept.folder import Folder
 from supportable.serve.notify.notifier import Notifier
 from supportable.serve.policies import Policies, policies_of
@@ -20,6 +21,10 @@ from supportable.serve.recent import Recent
 from supportable.serve.renewal import Renewal
 from supportable.serve.work.tasks import Report
 from supportable.serve.work.workers import Limits, Progress, Workers
+
+if TYPE_CHECKING:
+    from supportable.mcp.server import Server
+    from supportable.serve.access.oidc import Provider
 
 READING, REPORTING = Limits(time_s=60, memory_mb=1_000), Limits(time_s=600, memory_mb=2_000)
 WAIT_S = 5
@@ -54,6 +59,23 @@ class Console:
     def policies(self) -> Policies:
         """The policies as pages show them."""
         return policies_of(whole_packs(self._question.packs, (), self._question.cache))
+
+    @cached_property
+    def provider(self) -> Provider:
+        """The OpenID provider of a team server."""
+        from supportable.serve.access.oidc import Provider
+
+        assert isinstance(self.settings.sign_in, OpenId)
+        return Provider(self.settings.sign_in, f"{self.settings.url}/sign-in/callback")
+
+    @cached_property
+    def assistant_tools(self) -> Server:
+        """The MCP server behind `/mcp`."""
+        from supportable.mcp.server import Server
+
+        # Otherwise the SDK would give the whole process its own log format.
+        logging.basicConfig(format="%(message)s")
+        return Server(self.advisor)
 
     def begin_report(self, about: Hashable, task: Callable[[], Report]) -> tuple[Future[Report], Progress]:
         """Have today's report about something worked out, unless that has begun."""

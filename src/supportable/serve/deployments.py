@@ -18,13 +18,14 @@ from supportable.answer.questions import is_known
 from supportable.evidence.read import Reading
 from supportable.pages.status import plain_status, shown_status
 from supportable.serve import clock, learning
+from supportable.serve.access import audit, visibility
 from supportable.serve.asking import answers_of, typed_answer
 from supportable.serve.changes import changes_between, is_same
 from supportable.serve.console import DEPLOYMENTS_MAX
 from supportable.serve.correcting import corrected
 from supportable.serve.identity import name_for
-from supportable.serve.kept import sources
-from supportable.serve.kept.answers import count_kept
+from supportable.serve.kept import keys, sources
+from supportable.serve.kept.answers import NO_OWNER, count_kept
 from supportable.serve.kept.database import Row
 from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
 from supportable.serve.kept.summaries import with_end_of_answer
@@ -69,6 +70,9 @@ class Standing(NamedTuple):
 def load(call: Call, deployment: str = "", *, number: int | None = None) -> Kept:
     """Return the deployment of the address, or another, with its last reading or an earlier one."""
     query = "SELECT * FROM readings WHERE tenant = ? AND deployment = ? AND number = coalesce(?, number) ORDER BY number DESC LIMIT 1"
+    if deployment:
+        # An id from a form or a body; one in the address was checked with the route.
+        visibility.check_visible(call.database, call.who, "deployment", deployment)
     row = call.database.row(query, call.who.tenant, deployment or call.part("deployment"), number)
     if row is None:
         raise not_found("deployment" if number is None else "reading")
@@ -76,8 +80,21 @@ def load(call: Call, deployment: str = "", *, number: int | None = None) -> Kept
 
 
 def names(call: Call) -> dict[str, str]:
-    """Return the name of each deployment by its id, in the order of the ids."""
-    return {row[0]: row[1] for row in call.database.rows("SELECT id, name FROM deployments WHERE tenant = ? ORDER BY id", call.who.tenant)}
+    """Return the name of each deployment that the sender may see, by id and in the order of the ids."""
+    rows = call.database.rows("SELECT id, name, owner FROM deployments WHERE tenant = ? ORDER BY id", call.who.tenant)
+    return {deployment: name for deployment, name, owner in rows if visibility.sees_owner(call.who, owner)}
+
+
+def is_name_taken(call: Call, name: str, *, except_by: str = "") -> bool:
+    """Whether a deployment of any owner has a name."""
+    query = "SELECT 1 FROM deployments WHERE tenant = ? AND name = ? AND id != ?"
+    return call.database.row(query, call.who.tenant, name, except_by) is not None
+
+
+def owner_field(call: Call) -> Input:
+    """Return the form field for an owner: free text, or a choice for somebody who is limited to some owners."""
+    owners = call.who.acting("write").owners
+    return OWNER._replace(choices={owner: owner for owner in owners}, default=owners[0], help="") if owners else OWNER
 
 
 def history(call: Call, deployment: str) -> Sequence[Row]:
@@ -113,16 +130,17 @@ def create(call: Call) -> Kept:
     return keep_new(call, known, name=call["name"], how=how, owner=call.given.get("owner", ""))
 
 
-def keep_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = "", origin: str = "") -> Kept:
-    """Keep what is known as a new deployment; `origin` is the id of the row of a fleet that it comes from."""
+def keep_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = "", origin: str = "", by: str = "") -> Kept:
+    """Save facts as a new deployment. `origin` is the id of the fleet row that they come from, `by` the node that reported them."""
+    owner = _assignable(call, owner)
     call.database.begin()
-    taken = set(names(call).values())
-    if len(taken) >= DEPLOYMENTS_MAX:
-        raise Refusal(409, f"the console keeps up to {DEPLOYMENTS_MAX:,} deployments", "delete some, or upload the inventory as a fleet")
+    if call.database.rows("SELECT count(*) FROM deployments WHERE tenant = ?", call.who.tenant)[0][0] >= DEPLOYMENTS_MAX:
+        raise Refusal(409, f"the console stores up to {DEPLOYMENTS_MAX:,} deployments", "delete some, or upload the inventory as a fleet")
     name = name or known.reading.deployment.name[: NAME.most]
     if name == tasks.UNNAMED:
-        stem = str(call.given.get("words") or name_for(known.reading.deployment))[: NAME.most - 5]
-        name = next(one for one in chain([stem], (f"{stem} {number}" for number in count(2))) if one not in taken)
+        stem = _own_name(call, str(call.given.get("words") or name_for(known.reading.deployment)), owner)[: NAME.most - 5]
+        name = next(free for free in chain([stem], (f"{stem} {number}" for number in count(2))) if not is_name_taken(call, free))
+    name = _own_name(call, name, owner)
     new = Kept(id=call.database.free_id("deployments", call.who.tenant, name=name), name=name, number=0, digest="", known=known)
     _check_name(call, new)
     insert = """INSERT INTO deployments (tenant, id, name, number, owner, origin, ordinal)
@@ -130,7 +148,18 @@ def keep_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = 
     call.database.write(insert, call.who.tenant, new.id, name, owner, origin)
     if origin:
         count_kept(call.database, call.who.tenant)
-    return save(call, new, how=how)
+    return save(call, new, how=how, by=by)
+
+
+def _assignable(call: Call, owner: str) -> str:
+    assigned = visibility.owner_to_assign(call.who, owner)
+    return "" if assigned == NO_OWNER else assigned
+
+
+def _own_name(call: Call, name: str, owner: str) -> str:
+    """Return a name with the owner added if a deployment that the sender cannot see has it: names are unique across owners."""
+    others = call.database.rows("SELECT owner FROM deployments WHERE tenant = ? AND name = ?", call.who.tenant, name)
+    return name if all(visibility.sees_owner(call.who, other) for (other,) in others) else f"{name[:70]} ({owner[:40] or 'no owner'})"
 
 
 def update(call: Call) -> Kept:
@@ -157,20 +186,20 @@ def update(call: Call) -> Kept:
     return save_changed(call, kept, kept._replace(name=name or kept.name, known=known), how=how)
 
 
-def save_changed(call: Call, old: Kept, new: Kept, *, how: str) -> Kept:
+def save_changed(call: Call, old: Kept, new: Kept, *, how: str, by: str = "") -> Kept:
     """Write a reading unless it changes nothing. For files a new source of an old fact is a change, too."""
     known = learning.renamed(new.known, new.name)
     same = is_same(old.known, known) if how in ("uploaded", "sent") else not changes_between(old.known, known)
-    return old if same else save(call, new, how=how)
+    return old if same else save(call, new, how=how, by=by)
 
 
 def _check_name(call: Call, kept: Kept) -> None:
-    if call.database.row("SELECT 1 FROM deployments WHERE tenant = ? AND name = ? AND id != ?", call.who.tenant, kept.name, kept.id):
-        raise Refusal(409, f"there is a deployment “{kept.name}” already", "add the evidence to that one, or give this one another name")
+    if is_name_taken(call, kept.name, except_by=kept.id):
+        raise Refusal(409, f"a deployment “{kept.name}” already exists", "add the evidence to that one, or give this one another name")
 
 
-def save(call: Call, kept: Kept, *, how: str) -> Kept:
-    """Write the reading after `kept.number`."""
+def save(call: Call, kept: Kept, *, how: str, by: str = "") -> Kept:
+    """Write the reading after `kept.number`, in the name of the sender or of the node `by`."""
     reading, tenant, number = kept.known.reading, call.who.tenant, kept.number + 1
     known = kept.known._replace(reading=reading._replace(deployment=reading.deployment._replace(name=kept.name)))
     text = text_of(known)
@@ -181,9 +210,22 @@ def save(call: Call, kept: Kept, *, how: str) -> Kept:
     moved = "UPDATE deployments SET name = ?, number = ? WHERE tenant = ? AND id = ? AND number = ?"
     if not call.database.write(moved, kept.name, number, tenant, kept.id, kept.number):
         raise changed_meanwhile("deployment")
-    values = (tenant, kept.id, number, clock.now(), call.who.person, how, kept.name, shown_status(answer), answer.headline, digest, text)
+    values = (
+        tenant,
+        kept.id,
+        number,
+        clock.now(),
+        by or call.who.person,
+        how,
+        kept.name,
+        shown_status(answer),
+        answer.headline,
+        digest,
+        text,
+    )
     call.database.write("INSERT INTO readings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", *values)
     call.console.renewal.store_deployment(call.database, tenant, kept.id, advice)
+    call.audit(audit.CHANGE, f"Deployment “{kept.name}”: {f'step {number}' if kept.number else 'created'} ({how})")
     return kept._replace(number=number, digest=digest, known=known)
 
 
@@ -195,17 +237,22 @@ def owner_of(call: Call, deployment: str) -> str:
 def set_owner(call: Call, deployment: str, owner: str) -> None:
     """Give a deployment another owner, or none. This is no step of its history."""
     call.database.begin()
-    advice = advice_for(call, load(call, deployment).known)
+    kept, owner = load(call, deployment), _assignable(call, owner)
+    advice = advice_for(call, kept.known)
+    call.audit(audit.CHANGE, f"Deployment “{kept.name}”: owner {owner_of(call, deployment) or 'none'} changed to {owner or 'none'}")
     sources.set_owner(call.database, call.who.tenant, deployment, owner)
+    call.database.write("UPDATE case_systems SET owner = ? WHERE tenant = ? AND deployment = ?", owner, call.who.tenant, deployment)
     call.console.renewal.store_deployment(call.database, call.who.tenant, deployment, advice)
 
 
 def delete(call: Call, deployment: str = "") -> None:
-    """Remove the deployment of the address, or another, with all its readings; its cases keep their own facts."""
-    if not call.database.write(
-        "DELETE FROM deployments WHERE tenant = ? AND id = ?", call.who.tenant, deployment or call.part("deployment")
-    ):
-        raise not_found("deployment")
+    """Delete the deployment of the address, or another, with its readings and its nodes' tokens. Its cases keep their facts and owner."""
+    call.database.begin()
+    kept = load(call, deployment)
+    call.database.write("DELETE FROM deployments WHERE tenant = ? AND id = ?", call.who.tenant, kept.id)
+    call.database.write("UPDATE case_systems SET deployment = '' WHERE tenant = ? AND deployment = ?", call.who.tenant, kept.id)
+    keys.revoke_for_deployment(call.database, call.who.tenant, kept.id)
+    call.audit(audit.DELETION, f"Deleted the deployment “{kept.name}” with its history")
     count_kept(call.database, call.who.tenant)
 
 

@@ -13,6 +13,7 @@ from supportable.serve.kept import selection
 from supportable.serve.kept.selection import Selection, Tally
 from supportable.serve.kept.summaries import END, STATUSES
 from supportable.serve.web.calls import Call, address
+from supportable.serve.web.origins import own_origin
 
 REMINDERS_DAYS = (180, 90, 30)
 NAMED = 20
@@ -49,7 +50,7 @@ def _describe(call: Call, event: Any, end: Tally, chosen: Selection) -> None:
     from icalendar import Alarm
 
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
-    link = str(call.request.base_url).rstrip("/") + address("systems", **query)
+    link = own_origin(call.request, call.console.settings) + address("systems", **query)
     named = selection.systems(call.database, concerned(chosen, end), limit=NAMED)
     lines = [printable(f"{one.name}: {STATUSES[one.summary.status]}") for one in named]
     event.add("url", link)

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.serve import clock
+from supportable.serve.access import audit
 from supportable.serve.kept.database import Row
 from supportable.serve.kept.sources import KeptFleet, Source
 from supportable.serve.refusals import Refusal, not_found
@@ -121,6 +122,8 @@ def _changed(call: Call, fleet: str, *, mapping: str) -> Fleet:
         call.database.write("UPDATE fleets SET mapping = ? WHERE tenant = ? AND id = ?", mapping, call.who.tenant, fleet)
     if found.mapping != (mapping or found.mapping) or call.given.get("export") or call.given.get("clusters"):
         _start_anew(call, fleet)
+    sent = [part for part in ("export", "clusters") if call.given.get(part)] + ["mapping"] * bool(mapping)
+    call.audit(audit.CHANGE, f"Fleet “{found.name}”: saved its {' and '.join(sent)}")
     return found._replace(mapping=mapping or found.mapping)
 
 
@@ -128,6 +131,7 @@ def delete(call: Call) -> None:
     """Remove the fleet of the address with its files."""
     if not call.database.write("DELETE FROM fleets WHERE tenant = ? AND id = ?", call.who.tenant, call.part("fleet")):
         raise not_found("fleet")
+    call.audit(audit.DELETION, f"Deleted the fleet {call.part('fleet')} with its files")
     _start_anew(call, call.part("fleet"))
 
 

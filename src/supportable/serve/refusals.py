@@ -28,6 +28,11 @@ def not_found(what: str) -> Refusal:
     return Refusal(404, f"there is no such {what}", "check the address; it may have been deleted")
 
 
+def missing_package(name: str) -> Refusal:
+    """Return the refusal for a route whose optional library is not installed."""
+    return Refusal(501, f"this server lacks the Python package `{name}`", "its operator can install the extra `team` of supportable")
+
+
 def changed_meanwhile(what: str) -> Refusal:
     """Return the refusal for a write that rests on an older state."""
     return Refusal(412, f"the {what} has changed meanwhile, and nothing was saved", "look at what is new, then send it again")

@@ -13,6 +13,7 @@ import uvicorn
 from supportable.errors import SupportableError
 from supportable.policy.question import Question
 from supportable.serve.application import application
+from supportable.serve.config import Settings
 from supportable.serve.console import Console
 from supportable.serve.kept.database import open_database
 from supportable.serve.kept.folder import Folder, held
@@ -21,15 +22,26 @@ from supportable.serve.kept.serving import serving
 CONNECTIONS_MAX = 500
 
 
-def run_server(folder: Folder, question: Question, *, host: str, port: int, say: Callable[[str], None], ready: Callable[[], None]) -> None:
-    """Upgrade the data, listen, call `ready`, and answer until SIGINT or SIGTERM."""
+def run_server(
+    folder: Folder,
+    question: Question,
+    settings: Settings,
+    *,
+    host: str,
+    port: int,
+    say: Callable[[str], None],
+    ready: Callable[[int], None],
+) -> None:
+    """Upgrade the data, listen, call `ready` with the port, and answer until SIGINT or SIGTERM."""
     with held(folder), _listening(host, port) as listener, serving(folder, say):
         with open_database(folder.database) as database:
-            database.set_setting("origin", f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}")
+            local = f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}"
+            database.set_setting("origin", settings.url or local)
+            database.set_setting("url", settings.url)
             database.commit()
         # Uploads are spooled to the disk of the data, not to a folder that may be memory.
         tempfile.tempdir = str(folder.scratch)
-        console = Console(folder, question)
+        console = Console(folder, question, settings)
         # A pack with mistakes stops the start, and the first question does not wait for the policies.
         console.advisor.ask("SQL Server 2022 on Windows Server 2022")
         # What is loaded now stays; the command's setting, made for short runs, would collect seldom and long.
@@ -41,7 +53,7 @@ def run_server(folder: Folder, question: Question, *, host: str, port: int, say:
             signal.signal(number, server.handle_exit)
         console.renewal.start()
         console.notifier.start()
-        ready()
+        ready(listener.getsockname()[1])
         try:
             server.run([listener])
         finally:
@@ -67,7 +79,9 @@ def _listening(host: str, port: int) -> socket.socket:
         listener = socket.create_server((host, port), family=socket.AF_INET6 if ":" in host else socket.AF_INET)
     except OSError as error:
         why = (error.strerror or "").partition(" (")[0].lower()
-        raise SupportableError(f"port {port} cannot be used: {why}", None, "name another with `--port`; 0 takes any that is free") from None
+        raise SupportableError(
+            f"port {port} of {host} cannot be used: {why}", None, "specify another with `--port`; 0 picks a free one"
+        ) from None
     # Connections inherit it; asyncio sets it only on sockets that it made, and without it each reply waits 40 ms for an acknowledgement.
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     return listener

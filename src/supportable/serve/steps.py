@@ -8,6 +8,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from supportable.serve import deployments, learning
+from supportable.serve.access import visibility
 from supportable.serve.changes import Change, changes_between, is_same, reverted
 from supportable.serve.deployments import Kept
 from supportable.serve.identity import cluster_name, node_names, why_alike
@@ -95,7 +96,7 @@ def matches(call: Call, kept: Kept) -> list[Match]:
             WHERE d.tenant = ? AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
         ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
     rows = call.database.rows(query, *(f'%"{name}%' for name in names), call.who.tenant, kept.id, _CANDIDATES)
-    others = (deployments.load(call, row["id"]) for row in rows)
+    others = (deployments.load(call, row["id"]) for row in rows if visibility.sees_deployment(call.database, call.who, row["id"]))
     return [Match(other.id, other.name, why) for other in others if (why := why_alike(deployment, other.known.reading.deployment))][:3]
 
 

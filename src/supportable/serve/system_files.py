@@ -10,6 +10,7 @@ from typing import IO
 
 from starlette.responses import Response, StreamingResponse
 
+from supportable.pages.spreadsheet import escape_formula
 from supportable.serve.kept import selection
 from supportable.serve.kept.answers import NO_OWNER
 from supportable.serve.kept.selection import Selection, System
@@ -20,7 +21,6 @@ COLUMNS = (
     "name", "owner", "status", "product", "system", "nodes", "node_names", "next_end", "what_ends", "problems", "fixes", "conditions",
     "question", "headline", "fleet", "judged_for",
 )  # fmt: skip
-_FORMULA = ("=", "+", "-", "@", "\t", "\r", "\n")
 _CHUNK = 1 << 16
 
 
@@ -31,15 +31,6 @@ class _Line:
         return line
 
 
-def as_text(cell: str) -> str:
-    """Put an apostrophe before what a spreadsheet would run as a formula (OWASP, "CSV Injection").
-
-    >>> as_text("=1+1"), as_text("a=1")
-    ("'=1+1", 'a=1')
-    """
-    return f"'{cell}" if cell.startswith(_FORMULA) or cell.lstrip().startswith(_FORMULA) else cell
-
-
 def csv_file(call: Call, chosen: Selection, name: str) -> Response:
     """Return the systems for a spreadsheet, which needs the mark at the beginning to take them for UTF-8."""
 
@@ -47,7 +38,7 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
         writer = csv.writer(_Line())
         yield "\ufeff" + writer.writerow(COLUMNS)
         for one in selection.systems(call.database, chosen):
-            yield writer.writerow(map(as_text, _cells(one)))
+            yield writer.writerow(map(escape_formula, _cells(one)))
 
     return spooled(call, lines(), f"{name}.csv")
 

@@ -15,6 +15,7 @@ from supportable.facts.fact import Source
 from supportable.fleet.answers_compared import KINDS
 from supportable.fleet.rows import doubted_deployment
 from supportable.serve import clock, deployments, fleets
+from supportable.serve.access.visibility import narrowed_owners, sees_deployment
 from supportable.serve.console import WAIT_S
 from supportable.serve.kept import selection, sources
 from supportable.serve.kept.answers import NO_OWNER
@@ -63,7 +64,7 @@ def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
     given: dict[str, Any] = {one.name: (call.given if asked is None else asked).get(one.name) or "" for one in FILTER}
     owner, status, ends = given.pop("owner"), given.pop("status"), given.pop("ends")
     days = days_of(ends) if ends else None
-    return Selection(call.who.tenant, owners=(owner,) if owner else None, statuses=(status,) if status else None, days=days, **given)
+    return Selection(call.who.tenant, owners=narrowed_owners(call.who, owner), statuses=(status,) if status else None, days=days, **given)
 
 
 def selected_deployments(call: Call) -> Selection:
@@ -95,7 +96,10 @@ def days_of(ends: str) -> tuple[str, str]:
 def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     """Return what is being judged or could not be, of all or of one fleet; work that has just begun is given a few seconds."""
     found = call.console.renewal.pending(call.who.tenant, wait_s=WAIT_S if wait else 0)
-    return [one for one in found if fleet in ("", one.fleet)]
+    if call.who.owners is not None:
+        # Progress and errors tell of all owners' fleets and deployments.
+        return [Pending("", "in progress")] if any(not work.problems for work in found) else []
+    return [work for work in found if fleet in ("", work.fleet)]
 
 
 def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], str]:
@@ -156,7 +160,8 @@ def plan(call: Call, system: System) -> tasks.Report | None:
 
 def kept_as(call: Call, system: System) -> str:
     """Return the id of the deployment that a system is, or that was made of it; empty where there is none."""
-    return system.deployment or sources.kept_from(call.database, call.who.tenant, system.id)
+    found = system.deployment or sources.kept_from(call.database, call.who.tenant, system.id)
+    return found if sees_deployment(call.database, call.who, found) else ""
 
 
 def keep(call: Call, system: System) -> str:
@@ -165,8 +170,10 @@ def keep(call: Call, system: System) -> str:
     call.database.begin()
     if found := kept_as(call, system):
         return found
+    if sources.kept_from(call.database, call.who.tenant, system.id):
+        raise Refusal(409, "this system was already saved as a deployment, which now has another owner", "ask an administrator")
     name = " ".join(system.name.split())[: deployments.NAME.most]
-    if name in deployments.names(call).values():
+    if deployments.is_name_taken(call, name):
         name = f"{name[:70]} ({system.fleet_name[:40]})"
     owner = "" if system.owner == NO_OWNER else system.owner
     return deployments.keep_new(call, known, name=name, how="uploaded", owner=owner, origin=system.id).id

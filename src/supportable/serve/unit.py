@@ -1,20 +1,23 @@
-"""A command line -> a systemd unit that runs it for one's own user (systemd.service(5), "Command lines"; systemd.syntax(7), "Quoting")."""
+"""The systemd unit that runs the console for one user."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
+
+from supportable.files.systemd import command_line
 
 _UNIT = """\
 # Save as ~/.config/systemd/user/supportable.service, then: systemctl --user enable --now supportable
-# To sign in: supportable serve link
+# To start it at boot and keep it running after you log out: loginctl enable-linger
 [Unit]
 Description=supportable console
 
 [Service]
 ExecStart={command}
+# Optional; for variables with passwords, such as SUPPORTABLE_DATABASE.
+EnvironmentFile=-%E/supportable/environment
 Restart=on-failure
-# Only the server is told to stop; it finishes what it has begun, and ends its workers.
+# Only the server gets the signal; it finishes its requests, and stops its workers.
 KillMode=mixed
 UMask=0077
 NoNewPrivileges=yes
@@ -27,5 +30,4 @@ WantedBy=default.target
 
 def unit_for(command: Sequence[str]) -> str:
     """Return the unit."""
-    quoted = (json.dumps(one, ensure_ascii=False).replace("%", "%%").replace("$", "$$") for one in command)
-    return _UNIT.format(command=" ".join(quoted))
+    return _UNIT.format(command=command_line(command))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable
 from datetime import timedelta
 from itertools import chain, count
@@ -13,6 +14,7 @@ from supportable.serve.access.roles import UNLIMITED, Who
 from supportable.serve.config import Settings
 from supportable.serve.kept.database import Database
 from supportable.serve.kept.folder import LOCAL
+from supportable.serve.refusals import Refusal
 
 SESSION_LASTS = timedelta(hours=12)
 """After this the provider is asked again, and so a change of groups takes effect."""
@@ -33,6 +35,29 @@ class Person(NamedTuple):
         """Return the person with the roles of their groups, as a reader."""
         grants = tuple(grant for grant in settings.grants if grant.group in self.groups)
         return Who(LOCAL, self.name, UNLIMITED, self.account, grants).acting("read")
+
+
+def person_from(account: str, name: str, email: str, groups: Iterable[str]) -> Person:
+    """Return a person from what a provider or proxy says, with a name of one printable line and only a plain mail address."""
+    shown = " ".join("".join(letter if letter.isprintable() else " " for letter in name).split()) or "unnamed"
+    address = email if re.fullmatch(r"[A-Za-z0-9._%+'-]{1,64}@[A-Za-z0-9.-]{1,253}", email) else ""
+    return Person(ascii(account)[1:-1], shown[:_NAME_MAX], address, tuple(sorted(set(filter(None, groups)))))
+
+
+def describe_sign_in(who: Who) -> str:
+    """Return what the audit log says about a sign-in."""
+    return f"Signed in as {describe_roles(who)}"
+
+
+def describe_roles(who: Who) -> str:
+    """Return a person's roles, each with the owners that it is limited to."""
+    roles = (grant.role + (f" for {', '.join(grant.owners)}" if grant.owners else "") for grant in who.grants)
+    return "; ".join(dict.fromkeys(roles)) or "no role"
+
+
+def no_role() -> Refusal:
+    """Return the refusal for a person who is in none of the configured groups."""
+    return Refusal(403, "your account has no role on this server", "ask its operator to add you to a group that has access")
 
 
 def _people(rows: Iterable[Iterable[str]]) -> list[Person]:
@@ -69,8 +94,8 @@ def record(database: Database, person: Person) -> Person:
 
 
 def _free_name(database: Database, wanted: str) -> str:
-    taken, stem = {person.name.casefold() for person in everybody(database)}, wanted[:_NAME_MAX]
-    return next(name for name in chain([stem], (f"{stem} ({number})" for number in count(2))) if name.casefold() not in taken)
+    taken = {person.name.casefold() for person in everybody(database)}
+    return next(name for name in chain([wanted], (f"{wanted} ({number})" for number in count(2))) if name.casefold() not in taken)
 
 
 def end_access(database: Database, account: str) -> int:

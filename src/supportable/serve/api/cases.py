@@ -117,7 +117,15 @@ _ONE, _BYTES = AT + "/cases/{case}", "application/octet-stream"
 ROUTES = (
     Route(f"GET {AT}/cases", list_cases, (*_FILTERS, *PAGING), gives="CaseRow[]"),
     Route(f"POST {AT}/cases", open_case, cases.OPENING, gives="Recorded", status=201),
-    Route(f"POST {AT}/case-imports", import_case, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, gives="Imported", status=201),
+    Route(
+        f"POST {AT}/case-imports",
+        import_case,
+        (cases.EXPORTED,),
+        body_max=cases.EXPORTED_MAX,
+        gives="Imported",
+        status=201,
+        all_owners=True,
+    ),
     Route(f"GET {_ONE}", get_case, (entries.COMPONENT,), gives="Case"),
     Route(f"GET {_ONE}/next", get_next, (entries.COMPONENT,), gives="Next"),
     Route(f"GET {_ONE}/letter", get_letter, letters.TAKES, gives="Letters", files=tuple(one.media for one in letter_forms.FORMS.values())),

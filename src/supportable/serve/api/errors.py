@@ -16,11 +16,11 @@ def refusals_of(route: Route, own: Mapping[int, str]) -> dict[int, str]:
     general = {
         400: "The request cannot be read, did not arrive whole, or names an unknown host.",
         401: "The token is missing, unknown, revoked or expired.",
-        403: f"The token may not `{route.right}`, or the request comes from another site.",
-        404: "The tenant, or what the address names, does not exist.",
+        403: f"The token or the role of its person lacks the right `{route.right}`, or the request comes from another site.",
+        404: "The tenant, or what the address names, does not exist, or belongs to an owner that the token may not see.",
         409: route.keeps and _REPEATED,
         413: has_body and f"The body is larger than {limit}, or what it holds exceeds a limit.",
-        415: has_body and "The body is neither JSON nor a form.",
+        415: has_body and not route.raw_body and "The body is neither JSON nor a form.",
         422: "A value is missing, unknown or wrong. `errors` lists each with a JSON pointer, or with file and line.",
         503: "The data folder cannot be used, or the console is busy. Try again after `Retry-After`.",
     }

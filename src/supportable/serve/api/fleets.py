@@ -67,7 +67,7 @@ def plan_fleet(call: Call) -> Response:
 
 _ONE = AT + "/fleets/{fleet}"
 ROUTES = (
-    Route(f"GET {AT}/fleets", list_fleets, PAGING, gives="FleetRow[]"),
+    Route(f"GET {AT}/fleets", list_fleets, PAGING, gives="FleetRow[]", all_owners=True),
     Route(
         f"POST {AT}/fleets",
         create_fleet,
@@ -75,6 +75,7 @@ ROUTES = (
         body_max=EXPORT_MAX,
         gives="Fleet",
         status=201,
+        all_owners=True,
     ),
     Route(f"GET {_ONE}", get_fleet, gives="Fleet"),
     Route(f"PATCH {_ONE}", update_fleet, (EXPORT, CLUSTERS, MAPPING), body_max=EXPORT_MAX, gives="Fleet"),

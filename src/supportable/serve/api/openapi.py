@@ -18,7 +18,7 @@ from starlette.responses import Response
 
 from supportable.facts.fields import FIELDS, LISTINGS, USES
 from supportable.facts.schema import facts_schema
-from supportable.serve.api import cases, deployments, fleets, policies, systems
+from supportable.serve.api import audit, cases, deployments, fleets, nodes, policies, systems
 from supportable.serve.api.errors import refusals_of
 from supportable.serve.api.replies import reply
 from supportable.serve.asking import ANSWERS, FIELD, VALUE
@@ -34,6 +34,8 @@ _SUBJECTS = {
     "cases": cases.ROUTES,
     "fleets": fleets.ROUTES,
     "policies": policies.ROUTES,
+    "nodes": nodes.ROUTES,
+    "audit": audit.ROUTES,
 }
 _SHIPPED = {
     "Verdict": "report/schema.json",
@@ -126,7 +128,7 @@ def _operation(route: Route) -> dict[str, Any]:
     return {
         "operationId": route.handler.__name__,
         "summary": route.handler.__doc__,
-        "description": f"Needs a token that may `{route.right}`.{needs}",
+        "description": f"Needs a token that may `{route.right}`{', for all owners' * route.all_owners}.{needs}",
         "parameters": parameters,
         **({"requestBody": {"required": True, "content": _bodies(route, notes)}} if route.method != "GET" and route.takes else {}),
         "responses": responses,
@@ -148,6 +150,8 @@ def _content(gives: str, media: str = MEDIA["json"]) -> dict[str, Any]:
 
 
 def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
+    if route.raw_body:
+        return {"application/octet-stream": {"schema": _FILE}}
     forms = [
         [*(one._replace(choices={kind: ""}) if one.name == "kind" else one for one in route.takes), *more]
         for kind, more in route.kinds.items()

@@ -52,3 +52,5 @@ import_case:
 update_fleet:
   example: {mapping: "mapping: example\nrows: deployment\nkey: cluster\ncolumns:\n  os: {names: operating-systems, item: all}\n"}
   any_of: [export, clusters, mapping]
+send_report:
+  refuses: {409: "The bundle is from another cluster, or the name of the new deployment is taken."}

@@ -492,3 +492,26 @@ Clause:
   type: object
   required: [id, kind, says, document, section, words, fix]
   properties: {id: *text, kind: *text, says: *text, document: *text, section: *text, words: *text, fix: *maybe, pack: *text}
+Receipt:
+  type: object
+  required: [deployment, node, result]
+  properties:
+    deployment: *text
+    node: *text
+    result: {enum: [changed, unchanged, outdated], description: "`outdated`: the node has already sent a newer bundle, so this one was ignored."}
+NodeList:
+  type: object
+  required: [nodes]
+  properties: {nodes: {type: array, items: {type: object, required: [name, heard_at], properties: {name: *text, heard_at: *maybe}}}}
+AuditEntry:
+  type: object
+  required: [id, at, person, token, client, kind, action, detail]
+  properties:
+    id: *text
+    at: *moment
+    person: {type: string, description: Empty for a sender who was not identified.}
+    token: {type: string, description: "The name of the token that was used, if any."}
+    client: {type: string, description: The network address of the sender.}
+    kind: {enum: [sign-in, refusal, token, change, deletion, export]}
+    action: {type: string, description: "The method and path, or the command."}
+    detail: *text

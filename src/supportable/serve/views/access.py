@@ -1,65 +1,54 @@
-"""Signing in by a link, signing out, and tokens for programs."""
+"""The Access page: who is signed in, and tokens for programs and nodes."""
 
 from __future__ import annotations
 
 from starlette.responses import Response
 
+from supportable.serve.access import audit, people, tokens
+from supportable.serve.config import Proxy
 from supportable.serve.kept import keys
-from supportable.serve.refusals import Refusal
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.web.calls import Call, Route
-from supportable.serve.web.guard import cookie_name
 from supportable.serve.web.inputs import Input
+from supportable.serve.web.origins import own_origin
 
-_MAY = {
-    "read": "read everything",
-    "write": "read and change everything",
-    "judge": "only ask questions",
-    "calendar": "only read the calendar",
-}
-_TOKEN = (
-    Input("name", "What it is for", required=True, most=120),
-    Input("may", "It may", choices=_MAY, default="read"),
-    Input("days", "Days until it ends", "number", default=keys.TOKEN_DAYS, most=keys.TOKEN_DAYS_MAX),
+_NAME = Input("name", "Purpose", required=True, most=120)
+_MAY = Input("may", "It may", choices=tokens.DESCRIPTIONS, default="read")
+_DAYS = Input("days", "Days until it expires", "number", default=keys.TOKEN_DAYS, most=keys.TOKEN_DAYS_MAX)
+_DEPLOYMENT = Input(
+    "deployment", "Deployment", most=120, help="Only for sending evidence. If none has this name, the first report creates it."
 )
-
-
-def _sign_in(call: Call) -> Response:
-    reply, name = go_to(), cookie_name(call.request)
-    # Programs that look whether a link is there must not use it up.
-    secret = keys.sign_in(call.database, call["key"]) if call.request.method == "GET" else None
-    if secret is not None:
-        reply.set_cookie(name, secret, max_age=int(keys.BROWSER_LASTS.total_seconds()), httponly=True, samesite="lax")
-    elif keys.holder_of(call.database, call.request.cookies.get(name, ""), kind=keys.BROWSER) is None:
-        raise Refusal(401, "this link was used already, or is older than an hour", "`supportable serve link` prints a new one")
-    return reply
-
-
-def _sign_out(call: Call) -> Response:
-    reply, name = go_to(), cookie_name(call.request)
-    keys.end_key(call.database, call.request.cookies[name])
-    reply.delete_cookie(name)
-    return reply
+_OWNER = Input("owner", "Owner", most=200, help="Optional. Limits the token to this owner's systems; a new deployment gets this owner.")
 
 
 def _access(call: Call, secret: str = "") -> Response:
-    tokens, origin = keys.tokens_of(call.database, call.who.tenant), f"http://{call.request.headers['host']}"
-    return show(call, "access", tokens=tokens, fields=_TOKEN, may=_MAY, secret=secret, origin=origin)
+    settings, may = call.console.settings, _MAY._replace(choices={kind: _MAY.choices[kind] for kind in tokens.kinds_for(call.who)})
+    return show(
+        call,
+        "access",
+        tokens=tokens.listed(call.database, call.who),
+        fields=(_NAME, may, _DAYS, *([_DEPLOYMENT] if call.who.can("send") else []), _OWNER),
+        may=tokens.DESCRIPTIONS,
+        secret=secret,
+        origin=own_origin(call.request, settings),
+        roles=people.describe_roles(call.who) if settings.url else "",
+        can_sign_out=not isinstance(settings.sign_in, Proxy),
+    )
 
 
-def _make_token(call: Call) -> Response:
-    return _access(call, keys.make_token(call.database, call.who._replace(may=call["may"]), name=call["name"], days=call["days"]))
+def _create_token(call: Call) -> Response:
+    secret, detail = tokens.create(call.database, call.who, **call.given)
+    call.audit(audit.TOKEN, detail)
+    return _access(call, secret)
 
 
 def _revoke(call: Call) -> Response:
-    keys.revoke(call.database, call.who.tenant, token=call["token"])
+    call.audit(audit.TOKEN, tokens.revoke(call.database, call.who, call["token"]))
     return go_to("access")
 
 
 ROUTES = (
-    Route("GET /sign-in", _sign_in, (Input("key", "Key"),), needs="nothing"),
-    Route("POST /sign-out", _sign_out, needs="read"),
     Route("GET /access", _access),
-    Route("POST /access", _make_token, _TOKEN, back=_access),
-    Route("POST /access/revoke", _revoke, (Input("token", "Token", required=True),)),
+    Route("POST /access", _create_token, (_NAME, _MAY, _DAYS, _DEPLOYMENT, _OWNER), needs="read", back=_access),
+    Route("POST /access/revoke", _revoke, (Input("token", "Token", required=True),), needs="read", back=_access),
 )

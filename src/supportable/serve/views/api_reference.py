@@ -76,7 +76,9 @@ def _curl(method: str, path: str, operation: Schema) -> str:
     address = path.replace(f"{API}/{{tenant}}", "$API") if path.startswith(API) else f"$CONSOLE{path}"
     parts = ['curl -H "Authorization: Bearer $TOKEN"', *([f"-X {method.upper()}"] if method != "get" else []), f'"{address}"']
     parts += ["-H 'If-Match: *'" for parameter in operation["parameters"] if parameter["name"] == "If-Match"]
-    if MEDIA["json"] in bodies:
+    if "application/octet-stream" in bodies:
+        parts.append("--data-binary @FILE")
+    elif MEDIA["json"] in bodies:
         parts.append(f"--json {shlex.quote(json.dumps(bodies[MEDIA['json']]['example']))}")
     else:
         parts += [f"-F {name}=@FILE" for body in bodies.values() for name in body["schema"]["required"]]

@@ -36,7 +36,9 @@ def _ask(call: Call) -> Response:
         answers = _advice(call).answers
         return go_to(words=call["words"], answers=json.dumps(answers), as_of=call["as_of"], rule=call["rule"])
     values = _answered(call) if call.given.get("words") else {"advice": None, "overview": overview(call)}
-    return show(call, "ask", examples=EXAMPLES, as_of=AS_OF, keeping=(deployments.NAME, deployments.OWNER), given=call.given, **values)
+    return show(
+        call, "ask", examples=EXAMPLES, as_of=AS_OF, keeping=(deployments.NAME, deployments.owner_field(call)), given=call.given, **values
+    )
 
 
 def _advice(call: Call) -> Advice:

@@ -64,8 +64,18 @@ def _list(call: Call) -> Response:
     lists = {"mine": mine, "open": still, "late": [one for one in still if brief.is_late(one.summary, today)], "all": every}
     given = {"show": "mine", "page": 1, "find": "", **call.given}
     kept = cases.OPENING[0]._replace(label="About which deployment", choices=deployments.names(call))
+    owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
     return show(
-        call, "cases", lists=lists, names=_SHOW.choices, given=given, today=today, kept=kept, described=_WORDS, exported=cases.EXPORTED
+        call,
+        "cases",
+        owner=owner,
+        lists=lists,
+        names=_SHOW.choices,
+        given=given,
+        today=today,
+        kept=kept,
+        described=_WORDS,
+        exported=cases.EXPORTED,
     )
 
 
@@ -202,9 +212,9 @@ def _report(call: Call, *, kind: str) -> Response:
 _ONE, _RECEIPT = "/cases/{case}", Input("receipt", "Receipt", required=True)
 ROUTES = (
     Route("GET /cases", _list, (_SHOW, PAGE, Input("find", "Find"))),
-    Route("POST /cases", _import, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, back=_list),
+    Route("POST /cases", _import, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, back=_list, all_owners=True),
     Route("GET /new-case", _choose, cases.OPENING[:1], back=_list),
-    Route("POST /new-case", _describe, (_WORDS, deployments.NAME), back=_list),
+    Route("POST /new-case", _describe, (_WORDS, deployments.NAME, deployments.OWNER), back=_list),
     Route("GET /deployments/{deployment}/new-case", _new),
     Route("POST /deployments/{deployment}/new-case", _open, cases.OPENING, back=_new),
     Route(f"GET {_ONE}", _one, (Input("recorded", "Entry", "number"),)),

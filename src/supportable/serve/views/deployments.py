@@ -11,7 +11,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.answer.parts import Asked, Assumed
-from supportable.serve import cases, deployments, learning, steps, waivers
+from supportable.serve import cases, deployments, learning, node_reports, steps, waivers
 from supportable.serve.asking import ANSWERS, FIELD, ITEM, SAID, VALUE
 from supportable.serve.deployments import ADDING, FEWER, MACHINE, NAME, ORDER, OWNER, UNTIL, Kept
 from supportable.serve.fact_rows import common_folder, fact_groups, question_forms
@@ -31,7 +31,11 @@ _WRITTEN = Input(
 
 
 def _new(call: Call) -> Response:
-    return show(call, "evidence", fields=(FILES, PASTED, NAME._replace(help="Leave it empty to take the name from the files."), OWNER))
+    return show(
+        call,
+        "evidence",
+        fields=(FILES, PASTED, NAME._replace(help="Leave it empty to take the name from the files."), deployments.owner_field(call)),
+    )
 
 
 def _create(call: Call) -> Response:
@@ -67,6 +71,7 @@ def _one(call: Call, deployment: str = "") -> Response:
     own = [one for one in cases.listed(call) if one.summary.get("deployment") in called and one.first_at >= history[-1]["at"]]
     values = answer_values(call, deployments.advice_for(call, kept.known), _target(kept))
     values |= {"answers": list(steps.standing_answers(call, kept, history)), "matches": steps.matches(call, kept), "merging": _MERGING}
+    values["heard"] = node_reports.last_heard(call, kept)
     return show(
         call, "deployment", cases=own, owner=deployments.owner_of(call, kept.id), folder=_folder(kept), **values, **in_frame(call, kept)
     )
@@ -133,7 +138,10 @@ def _letter(call: Call) -> Response:
 def _edit(call: Call) -> Response:
     kept = deployments.load(call)
     written = _WRITTEN._replace(default=learning.to_edit(kept.known, deployments.advice_for(call, kept.known).deployment_file()))
-    name, owner = NAME._replace(default=kept.name, required=True), OWNER._replace(default=deployments.owner_of(call, kept.id))
+    name, owner = (
+        NAME._replace(default=kept.name, required=True),
+        deployments.owner_field(call)._replace(default=deployments.owner_of(call, kept.id)),
+    )
     return show(call, "deployment_edit", written=written, name=name, owner=owner, sure=SURE, **in_frame(call, kept))
 
 

@@ -147,8 +147,8 @@ _REPORTS: dict[str, Handler] = {
     "/answers.csv": partial(_report, kind="answers"),
 }
 ROUTES = (
-    Route("GET /fleets", _list),
-    Route("POST /fleets", _create, _NEW, body_max=EXPORT_MAX, back=_list),
+    Route("GET /fleets", _list, all_owners=True),
+    Route("POST /fleets", _create, _NEW, body_max=EXPORT_MAX, back=_list, all_owners=True),
     Route(f"GET {_ONE}/mapping", _mapping),
     Route(f"POST {_ONE}/mapping", _mend, (MAPPING, Input("state", "State")), back=_mapping),
     Route(f"GET {_ONE}/files", _files),

@@ -32,11 +32,11 @@ from supportable.report.html import FEW
 from supportable.serve.clock import day_of, days_left
 from supportable.serve.kept.answers import NO_OWNER
 from supportable.serve.kept.summaries import STATUS_TONES, STATUSES
-from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.refusals import not_found
 from supportable.serve.systems import SOON_DAYS, path_of
 from supportable.serve.web.calls import MEDIA, Call, Route, address, download
-from supportable.serve.web.guard import POLICY
 from supportable.serve.web.inputs import Input
+from supportable.serve.web.origins import POLICY
 from supportable.serve.work.tasks import Report
 from supportable.verdict.words import CONFIDENCE_WORDS
 
@@ -84,14 +84,14 @@ def render(template: str, /, **values: Any) -> str:
 
 def render_pieces(template: str, /, **values: Any) -> Iterator[str]:
     """Yield a page piece by piece."""
-    given = {"who": None, "refused": None, "sent": {}, "site": False, "style": "", "here": "", **values}
+    given = {"who": None, "refused": None, "sent": {}, "site": False, "style": "", "here": "", "allowed": lambda *_: False, **values}
     return _templates().get_template(f"serve/views/{template}.html.jinja").generate(given)
 
 
 def show(call: Call, template: str, /, **values: Any) -> Response:
     """Return a page for a call; where its form was refused, with the problems and all that was typed."""
     here = call.request.scope["raw_path"].decode("latin-1")
-    text = render(template, who=call.who, refused=call.refused, sent=call.sent, here=here, **values)
+    text = render(template, who=call.who, refused=call.refused, sent=call.sent, here=here, allowed=cache(call.allowed), **values)
     return HTMLResponse(text, call.refused.status if call.refused else 200)
 
 
@@ -120,11 +120,6 @@ def show_report(call: Call, report: Report | None, *, template: str, name: str, 
 def go_to(*parts: object, **query: object) -> Response:
     """Return the reply to a form that was carried out: the page to see next."""
     return RedirectResponse(address(*parts, **query), 303)
-
-
-def refused(refusal: Refusal) -> Response:
-    """Return the page that says why there is no other."""
-    return HTMLResponse(render("refused", refusal=refusal), refusal.status)
 
 
 @cache

@@ -70,7 +70,10 @@ def problems(call: Call, chosen: Selection) -> list[Tally]:
 def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
     """Return what the macro `progress` shows."""
     pending = systems.pending(call, fleet, wait=wait)
-    return {"pending": pending, "fleet_names": {row["id"]: row["name"] for row in fleets.listed(call)}}
+    names = {row["id"]: row["name"] for row in fleets.listed(call)}
+    if call.who.owners is not None:
+        names = {fleet: names[fleet] for fleet in selection.by_fleet(call.database, systems.selected(call, {})) if fleet in names}
+    return {"pending": pending, "fleet_names": names}
 
 
 def standing(call: Call, asked: Mapping[str, str], *, ends: int) -> dict[str, Any]:

@@ -51,7 +51,25 @@ async def read_body(request: Request, bytes_max: int, *, scratch: Path, until: E
         hint = f"a form takes {FILES_MAX} files and texts of 1 MB; pack more into one zip"
         raise Refusal(400, f"the form cannot be read: {getattr(error, 'detail', error)}", hint) from None
     except (ClientDisconnect, TimeoutError):
-        raise Refusal(400, "the request did not arrive whole, and nothing of it was kept", "send it again") from None
+        raise _incomplete() from None
+
+
+async def read_raw_body(request: Request, bytes_max: int, *, scratch: Path, until: ExitStack) -> Upload:
+    """Return the whole body as a file, which is removed when `until` ends."""
+    limited = Request(request.scope, _Counted(request, bytes_max).receive)
+    path, digest = Path(until.enter_context(tempfile.TemporaryDirectory(dir=scratch))) / "body", sha256()
+    try:
+        async with await anyio.open_file(path, "wb") as file:
+            async for chunk in limited.stream():
+                digest.update(chunk)
+                await file.write(chunk)
+    except (ClientDisconnect, TimeoutError):
+        raise _incomplete() from None
+    return Upload(path.name, path, digest.hexdigest())
+
+
+def _incomplete() -> Refusal:
+    return Refusal(400, "the request is incomplete, and nothing was saved", "send it again")
 
 
 class _Counted:

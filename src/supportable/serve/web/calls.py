@@ -13,22 +13,25 @@ from starlette.responses import Response
 
 from supportable.case.stores.store import CaseStore
 from supportable.errors import SupportableError
+from supportable.serve.access.roles import Who
 from supportable.serve.console import Console
 from supportable.serve.kept import replies
 from supportable.serve.kept.database import Database
-from supportable.serve.kept.keys import Who
 from supportable.serve.kept.serving import open_cases
 from supportable.serve.refusals import Refusal
 from supportable.serve.web.inputs import Input
 
-API = "/api/v1"
+API, METRICS, MCP = "/api/v1", "/metrics", "/mcp"
 MB = 1_000_000
 MEDIA = {"html": "text/html", "json": "application/json", "ics": "text/calendar", "csv": "text/csv", "zip": "application/zip"}
 
 
 @dataclass
 class Call:
-    """`sent` is what came, `given` the same after the check; `refused` is why a page is shown again with what was typed."""
+    """`sent` is the request's input, and `given` the same after validation. `refused` is why a form is shown again.
+
+    `allowed` says whether the sender may use another method and path, for pages that offer it. `events` collects the audit entries.
+    """
 
     console: Console
     request: Request
@@ -38,13 +41,19 @@ class Call:
     given: Mapping[str, Any] = field(default_factory=dict)
     once: replies.Once | None = None
     refused: Refusal | None = None
+    allowed: Callable[[str, str], bool] = lambda _method, _path: False
+    events: list[tuple[str, str]] = field(default_factory=list)
 
     def __getitem__(self, name: str) -> Any:
         return self.given[name]
 
     def part(self, name: str) -> str:
         """Return a part of the address."""
-        return unquote(self.request.path_params[name]).replace("\0", "\ufffd")
+        return decoded(self.request.path_params[name])
+
+    def audit(self, kind: str, detail: str) -> None:
+        """Have an entry written to the audit log, if the request succeeds."""
+        self.events.append((kind, detail))
 
     @contextmanager
     def cases(self) -> Iterator[CaseStore]:
@@ -72,7 +81,9 @@ Handler = Callable[[Call], Response]
 
 
 class Route(NamedTuple):
-    """`at` is method and path; `needs` a right of `keys.RIGHTS`, or `nothing`: by default `read` for GET, else `write`.
+    """`at` is method and path; `needs` a right of `roles.ROLES`, or `nothing`: by default `read` for GET, else `write`.
+
+    `all_owners` refuses senders who are limited to some owners. `raw_body` names the input that receives the whole body as a file.
 
     `kinds` has further inputs by the value of `kind`. `back` shows the page of a form again where it is refused. For OpenAPI: `gives` names
     the schema or media type of the reply, `files` other media types that can be asked for, `status` its status, and `may_wait` says that
@@ -90,6 +101,8 @@ class Route(NamedTuple):
     status: int = 200
     may_wait: bool = False
     files: tuple[str, ...] = ()
+    all_owners: bool = False
+    raw_body: str = ""
 
     @property
     def method(self) -> str:
@@ -104,9 +117,23 @@ class Route(NamedTuple):
         return self.needs or ("read" if self.method == "GET" else "write")
 
     @property
+    def for_programs(self) -> bool:
+        return is_for_programs(self.path)
+
+    @property
     def keeps(self) -> bool:
         """Whether it writes, and so takes a key against repetition."""
         return self.right == "write" and self.method != "GET"
+
+
+def is_for_programs(path: str) -> bool:
+    """Whether a path takes a token and answers in JSON, unlike the pages."""
+    return path.startswith("/api/") or path in (METRICS, MCP)
+
+
+def decoded(part: str) -> str:
+    """Return a part of a path as text that the database can hold."""
+    return unquote(part).replace("\0", "\ufffd")
 
 
 def address(*parts: object, **query: object) -> str:

@@ -1,78 +1,94 @@
-"""What is refused before anything is read: other hosts, other sites, and whoever has no key or no right.
-
-A page in the user's browser can reach this machine under a name of its own (DNS rebinding), and can send forms to it: hence `Host`, and
-`Sec-Fetch-Site` or else `Origin`. Another port of this machine counts as another site.
-"""
+"""The one place where rights are checked, for pages, downloads, the API, metrics and MCP: who sends a request, and whether they may."""
 
 from __future__ import annotations
 
-import re
+from collections.abc import Mapping
 
 from starlette.requests import Request
 
+from supportable.serve import clock
+from supportable.serve.access import audit, people, proxy, visibility
+from supportable.serve.access.roles import ADMINISTRATOR, OPERATOR, ROLES, UNLIMITED, Who
+from supportable.serve.config import Proxy, Settings
 from supportable.serve.kept import keys
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.folder import Folder
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.folder import LOCAL
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.web.calls import API, Route
+from supportable.serve.web.calls import Route, decoded
+from supportable.serve.web.origins import client_of, cookie_name
 
-NOBODY = keys.Who("", "", "")
-_HOST = re.compile(r"(?i)(?:localhost|127\.0\.0\.1|\[::1\])(?::([0-9]{1,5}))?")
-
-POLICY = (
-    "default-src 'none'; script-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "
-    "frame-ancestors 'none'; style-src 'self'"
-)
-"""Styles stand last: a page that shows a report adds the hash of its style sheet."""
-HEADERS = {
-    "content-security-policy": POLICY,
-    "x-content-type-options": "nosniff",
-    # With `no-referrer` browsers would send `Origin: null` with our own forms.
-    "referrer-policy": "same-origin",
-    "cross-origin-resource-policy": "same-origin",
-    "cross-origin-opener-policy": "same-origin",
-    "cache-control": "no-store",
-}
+NOBODY = Who(LOCAL, "", "", grants=(), owners=())
 
 
-def check_origin(request: Request) -> None:
-    """Refuse unknown hosts and foreign sites; a link from elsewhere, as from a ticket, may be followed."""
-    headers = request.headers
-    if not _HOST.fullmatch(headers.get("host", "")):
-        raise Refusal(400, "the console does not answer under this name", "open it as 127.0.0.1 or localhost")
-    own = f"http://{headers['host']}"
-    foreign = headers.get("sec-fetch-site", "none") not in ("same-origin", "none") or headers.get("origin", own) != own
-    followed = request.method == "GET" and (headers.get("sec-fetch-mode"), headers.get("sec-fetch-dest")) == ("navigate", "document")
-    if foreign and not followed:
-        raise Refusal(403, "requests from other sites are refused", "use the pages of the console, or call the API from a program")
+class NotSignedIn(Refusal):
+    """A page was requested without a valid session. That is how every visit begins, so the audit log leaves it out."""
+
+    def __init__(self, settings: Settings) -> None:
+        hint = "open the link that `supportable serve` printed; `supportable serve link` prints a new one"
+        super().__init__(401, "you are not signed in", None if settings.url else hint)
 
 
-def cookie_name(request: Request) -> str:
-    """Return the name of the cookie: browsers share cookies between ports, and two consoles must not sign each other out."""
-    return f"supportable-{request.url.port or 80}"
+def identify(database: Database, settings: Settings, request: Request, route: Route) -> Who:
+    """Return the sender: a program by its token, a person by the cookie or by the proxy's headers."""
+    if route.for_programs:
+        return _token_holder(database, settings, request)
+    if isinstance(settings.sign_in, Proxy):
+        return _named_by_proxy(database, settings, settings.sign_in, request)
+    key = keys.find_key(database, request.cookies.get(cookie_name(request, settings), ""), kind=keys.BROWSER)
+    # A session from a link does not count on a team server, nor one from a provider on a local console.
+    if key is None or bool(key.account) != bool(settings.url):
+        raise NotSignedIn(settings)
+    return _holder(database, settings, key)._replace(may=UNLIMITED if key.may == "write" else key.may)
 
 
-def admit(request: Request, route: Route, *, folder: Folder) -> keys.Who:
-    """Return who asks: pages by the cookie, the API by a token."""
-    if route.right == "nothing":
-        return NOBODY
-    if not route.path.startswith(API):
-        with open_database(folder.database) as database:
-            who = keys.holder_of(database, request.cookies.get(cookie_name(request), ""), kind=keys.BROWSER)
-        if who is None:
-            hint = "open the link that `supportable serve` printed; `supportable serve link` prints a new one"
-            raise Refusal(401, "you are not signed in", hint)
-        return who
+def _holder(database: Database, settings: Settings, key: keys.Key) -> Who:
+    person = people.by_account(database, key.account) if key.account else None
+    grants = person.who(settings).grants if person else () if key.account else OPERATOR
+    if (owner := key.scope.owner) and key.may != "send":
+        grants = tuple(grant._replace(owners=(owner,)) for grant in grants if grant.owners is None or owner in grant.owners)
+    return Who(key.tenant, key.person, key.may, key.account, grants)
+
+
+def _token_holder(database: Database, settings: Settings, request: Request) -> Who:
     scheme, _, secret = request.headers.get("authorization", "").partition(" ")
     in_header = scheme.lower() == "bearer"
-    with open_database(folder.database) as database:
-        who = keys.holder_of(database, secret.strip() if in_header else request.query_params.get("token", ""), kind=keys.TOKEN)
+    key = keys.find_key(database, secret.strip() if in_header else request.query_params.get("token", ""), kind=keys.TOKEN)
     # Addresses get into logs and other programs: only a token that can read nothing but the calendar may stand in one.
-    if who is None or not (in_header or who.may == "calendar"):
-        hint = "send `Authorization: Bearer TOKEN`; `supportable serve token NAME` makes one"
-        raise Refusal(401, "the token is missing, unknown, revoked or past its end", hint)
-    if request.path_params.get("tenant", who.tenant) != who.tenant:
+    if key is None or not (in_header or key.may == "calendar"):
+        hint = "send `Authorization: Bearer TOKEN`; create a token on the Access page, or with `supportable serve token NAME`"
+        raise Refusal(401, "the token is missing, unknown, revoked or expired", hint)
+    return _holder(database, settings, key)._replace(token=key.id, token_name=key.name)
+
+
+def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, request: Request) -> Who:
+    named = proxy.person_in(request.headers, trusted)
+    person = people.by_account(database, named.account)
+    if person is None and not named.who(settings).grants:
+        return named.who(settings)
+    if person is None or (person.email, person.groups) != (named.email, named.groups) or person.seen_at < clock.now(-people.SESSION_LASTS):
+        person = people.record(database, named)
+        detail = people.describe_sign_in(person.who(settings))
+        audit.record(database, person.who(settings), audit.SIGN_IN, detail, action="proxy", client=client_of(request, settings))
+        database.commit()
+    return person.who(settings)
+
+
+def authorise(database: Database, who: Who, route: Route, parts: Mapping[str, str]) -> Who:
+    """Refuse a route that the sender may not use, or whose address names what they may not see. Return them, limited to their owners."""
+    if parts.get("tenant", who.tenant) != who.tenant:
         raise not_found("address")
-    if route.right not in keys.RIGHTS[who.may]:
-        raise Refusal(403, f"this needs a token that may `{route.right}`", f"`supportable serve token NAME --may {route.right}` makes one")
+    if not who.grants:
+        raise people.no_role()
+    if not who.key_allows(route.right):
+        raise Refusal(
+            403, f"this needs a token that may `{route.right}`", f"`supportable serve token NAME --may {route.right}` creates one"
+        )
+    if not who.can(route.right):
+        needed = next((role for role, rights in ROLES.items() if route.right in rights), ADMINISTRATOR)
+        raise Refusal(403, f"this needs the {needed} role, and yours is {who.role}", "ask an administrator of this server")
+    who = who.acting(route.right)
+    if route.all_owners and who.owners is not None:
+        raise Refusal(403, "this concerns the systems of all owners, and your access is limited to some", "yours are listed under Systems")
+    for what, name in parts.items():
+        visibility.check_visible(database, who, what, decoded(name))
     return who

@@ -1,0 +1,114 @@
+"""Sends a bundle to a team server. Only the standard library is used, because this runs on every node."""
+
+from __future__ import annotations
+
+import json
+import re
+import ssl
+import time
+from collections.abc import Callable, Mapping
+from http.client import HTTPException
+from pathlib import Path
+from secrets import SystemRandom
+from typing import Any
+from urllib.error import HTTPError, URLError
+from urllib.request import HTTPRedirectHandler, ProxyHandler, Request, build_opener
+
+from supportable.errors import SupportableError, UsageError, reason_of
+from supportable.files.addresses import address_problem, origin_of
+
+TOKEN_FILE = "/etc/supportable/token"  # noqa: S105 - a path
+TOKEN_VARIABLE = "SUPPORTABLE_TOKEN"  # noqa: S105 - a name
+PATH = "/api/v1/reports"
+TIMEOUT_S = 120
+PAUSES_S = (2, 10, 30, 60)
+"""The longest pauses between attempts. The same bundle twice counts once, so every attempt is safe."""
+_PASSING = (408, 429, 502, 503, 504)
+
+
+class _NoRedirects(HTTPRedirectHandler):
+    """A redirect would carry the token to another host."""
+
+    def redirect_request(self, *_: Any) -> None:
+        return None
+
+
+class _Unavailable(Exception):
+    """A failure that may pass."""
+
+
+def server_of(url: str) -> str:
+    """Return the origin of a server that a token may be sent to."""
+    if why := address_problem(url):
+        raise UsageError(f"the address after `--send` {why}", None, "give the server's URL, such as https://supportable.example.com")
+    return origin_of(url)
+
+
+def read_token(file: str | None, environment: Mapping[str, str]) -> str:
+    """Return the token of a file that was named, else of the environment, else of the usual file."""
+    hint = f"create one on the server's Access page; save it as {TOKEN_FILE}, or use `--token-file` or {TOKEN_VARIABLE}"
+    token, source = "" if file else environment.get(TOKEN_VARIABLE, ""), TOKEN_VARIABLE
+    if not token:
+        source = f"`{file or TOKEN_FILE}`"
+        try:
+            data = Path(file or TOKEN_FILE).read_bytes()
+        except OSError as error:
+            raise UsageError(f"the token cannot be read from {source}: {reason_of(error)}", None, hint) from None
+        token = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig", "replace")
+    if not re.fullmatch(r"sup_[A-Za-z0-9_-]+", token.strip()):
+        raise UsageError(f"{source} does not hold a token", None, f"a token is one word that begins with `sup_`; {hint}")
+    return token.strip()
+
+
+def send(bundle: bytes, server: str, token: str, *, waiting: Callable[[str], None]) -> dict[str, str]:
+    """Send a bundle, and return the server's receipt. While the server is unavailable, say so through `waiting` and try again."""
+    headers = {"authorization": f"Bearer {token}", "content-type": "application/octet-stream"}
+    request = Request(server + PATH, bundle, headers)  # noqa: S310 - `server_of` has checked the scheme
+    pauses = list(PAUSES_S)
+    while True:
+        try:
+            return _attempt(request, server)
+        except _Unavailable as error:
+            if not pauses:
+                raise SupportableError(f"the bundle was not sent to {server}: {error}", None, "check the address and the server") from None
+            # At random, so that nodes which failed together do not come back together.
+            pause = SystemRandom().uniform(0.5, 1) * pauses.pop(0)
+            waiting(f"{server}: {error}; trying again in {pause:.0f} s")
+            time.sleep(pause)
+
+
+def _attempt(request: Request, server: str) -> dict[str, str]:
+    # Plain HTTP is for this machine only, and must not go through a proxy.
+    opener = build_opener(_NoRedirects, *([] if server.startswith("https:") else [ProxyHandler({})]))
+    try:
+        with opener.open(request, timeout=TIMEOUT_S) as reply:
+            receipt = _texts(reply.read(1 << 16))
+    except HTTPError as error:
+        with error:
+            problem = _texts(error.read(1 << 16))
+        why = problem.get("detail") or f"HTTP status {error.code}"
+        if error.code in _PASSING:
+            raise _Unavailable(why) from None
+        raise SupportableError(f"{server} refused the bundle: {why}", None, problem.get("hint") or _proxy_hint()) from None
+    except (OSError, HTTPException) as error:
+        cause = error.reason if isinstance(error, URLError) else error
+        if isinstance(cause, ssl.SSLCertVerificationError):
+            hint = "add your certificate authority to this machine's trust store, or name its file in SSL_CERT_FILE"
+            raise SupportableError(f"the certificate of {server} is not trusted: {cause.verify_message}", None, hint) from None
+        raise _Unavailable(reason_of(cause) if isinstance(cause, OSError) else "the reply is not HTTP") from None
+    if not {"deployment", "node", "result"} <= set(receipt):
+        raise SupportableError(f"the reply of {server} is not from supportable", None, _proxy_hint())
+    return receipt
+
+
+def _proxy_hint() -> str:
+    return f"check the address; a proxy in front of the server must pass {PATH} on without a sign-in"
+
+
+def _texts(body: bytes) -> dict[str, str]:
+    """Return the members of a JSON object that are text; nothing for any other body."""
+    try:
+        found = json.loads(body)
+    except (ValueError, RecursionError):
+        return {}
+    return {key: value for key, value in found.items() if isinstance(value, str)} if isinstance(found, dict) else {}

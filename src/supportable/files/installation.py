@@ -1,0 +1,51 @@
+"""Command lines that fit the way this copy was installed: from a wheel, as a checkout, or as the single file `supportable.pyz`."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import sys
+from pathlib import Path
+
+_ROOT = Path(__file__).parents[3]
+
+
+def launch_command() -> list[str]:
+    """Return the words that start this copy of the command again, from any folder."""
+    archive = _single_file()
+    return [sys.executable, archive] if archive else [sys.executable, "-m", "supportable"]
+
+
+def install_command(extra: str) -> str:
+    """Return the shell command that installs the libraries of an extra for this copy.
+
+    Pip does not know the single file, so it would fetch a package named `supportable` from the index: list the libraries instead.
+    """
+    if _single_file():
+        wanted = sorted(_requirements(extra))
+    elif (_ROOT / "src" / "supportable").is_dir() and (_ROOT / "pyproject.toml").is_file():
+        wanted = ["--editable", f"{_ROOT}[{extra}]"]
+    else:
+        wanted = [f"supportable[{extra}]"]
+    words = [sys.executable, "-m", "pip", "install", *wanted]
+    if sys.platform == "win32":
+        return " ".join(f'"{word}"' if re.search(r"[ <>,\[]", word) else word for word in words)
+    return shlex.join(words)
+
+
+def _single_file() -> str:
+    archive = getattr(getattr(sys.modules.get("__main__"), "__loader__", None), "archive", "")
+    return str(Path(archive).absolute()) if archive else ""
+
+
+def _requirements(extra: str) -> set[str]:
+    """Return the requirements of an extra, including those of the extras that it names."""
+    from importlib.metadata import requires
+
+    found: set[str] = set()
+    for line in requires("supportable") or ():
+        requirement, _, marker = line.partition(";")
+        if re.search(rf"""extra == ["']{extra}["']""", marker):
+            nested = re.fullmatch(r"supportable\[(.*)\]", requirement.strip())
+            found = found.union(*map(_requirements, nested[1].split(","))) if nested else found | {requirement.strip()}
+    return found

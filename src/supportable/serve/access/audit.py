@@ -1,0 +1,73 @@
+"""The audit log: sign-ins, refusals, tokens, changes, deletions and exports.
+
+An entry is written in the transaction of what it records, and outlives what it is about. It holds no secret, no query of an address and
+no free text of a case, which must stay erasable.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from datetime import timedelta
+from secrets import token_hex
+from threading import Lock
+from typing import NamedTuple
+
+from supportable.serve import clock
+from supportable.serve.access.roles import Who
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.selection import Where
+
+SIGN_IN, REFUSAL, TOKEN, CHANGE, DELETION, EXPORT = KINDS = ("sign-in", "refusal", "token", "change", "deletion", "export")
+RETAINED = timedelta(days=731)
+REFUSALS_A_MINUTE = 60
+_TEXT_MAX = 500
+
+
+class Entry(NamedTuple):
+    """`token` is the name of the token that was used, `client` the sender's network address, `action` a method and path or a command."""
+
+    id: str
+    at: str
+    person: str
+    token: str
+    client: str
+    kind: str
+    action: str
+    detail: str
+
+
+def _id_at(nanoseconds: int) -> str:
+    """Ids count down, so that they sort with the newest first."""
+    return f"{10**19 - nanoseconds:019}"
+
+
+def record(database: Database, who: Who, kind: str, detail: str, *, action: str, client: str = "") -> None:
+    """Add an entry in the caller's transaction, and delete those that are past their retention."""
+    now = time.time_ns()
+    texts = (who.person, who.token_name, client, kind, action, detail)
+    values = (who.tenant, _id_at(now) + token_hex(4), clock.now(), *(text[:_TEXT_MAX] for text in texts))
+    database.write("INSERT INTO audit_log VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", *values)
+    database.write("DELETE FROM audit_log WHERE tenant = ? AND id > ?", who.tenant, _id_at(now - int(RETAINED.total_seconds()) * 10**9))
+
+
+def entries(database: Database, tenant: str, *, kind: str = "", person: str = "", after: str = "", limit: int) -> list[Entry]:
+    """Return entries, the newest first, after the one with an id."""
+    where = Where("e.tenant = ? AND e.id > ?", tenant, after).equal(e_kind=kind, e_person=person)
+    query = f"SELECT {', '.join(Entry._fields)} FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
+    return [Entry._make(row) for row in database.rows(query, *where.values, limit)]
+
+
+class RefusalLimit:
+    """Limits the refusals that are recorded, so that nobody can fill the database. All unidentified senders share one allowance."""
+
+    def __init__(self) -> None:
+        self._lock, self._minute, self._counts = Lock(), 0, Counter[str]()
+
+    def left(self, who: Who) -> int:
+        """Count a refusal, and return how many more will be recorded in this minute; a negative number if this one is not."""
+        with self._lock:
+            if (minute := int(time.monotonic() // 60)) != self._minute:
+                self._minute, self._counts = minute, Counter()
+            self._counts[who.person] += 1
+            return REFUSALS_A_MINUTE - self._counts[who.person]

@@ -1,0 +1,68 @@
+"""Creating and revoking tokens. A token belongs to the person who made it, and never has a right that they lack."""
+
+from __future__ import annotations
+
+from supportable.serve.access import visibility
+from supportable.serve.access.roles import TOKEN_RIGHTS, Who
+from supportable.serve.kept import keys
+from supportable.serve.kept.database import Database
+from supportable.serve.kept.keys import Key, Scope
+from supportable.serve.refusals import Refusal, not_found
+
+DESCRIPTIONS = {
+    "read": "read",
+    "write": "read and change",
+    "judge": "only ask questions",
+    "calendar": "only read the calendar",
+    "metrics": "only read the metrics",
+    "send": "only send evidence for one deployment",
+    "audit": "only read the audit log",
+}
+
+
+def kinds_for(who: Who) -> list[str]:
+    """Return the kinds of token that a person may create."""
+    return [kind for kind, rights in TOKEN_RIGHTS.items() if all(map(who.can, rights))]
+
+
+def create(database: Database, who: Who, *, may: str, name: str, days: int, deployment: str = "", owner: str = "") -> tuple[str, str]:
+    """Return a new token, and what the audit log says about it. `deployment` is the id or name of one that exists, or a new name."""
+    if may not in kinds_for(who):
+        raise Refusal(403, f"your role cannot create a token that may `{may}`", f"it can create these: {', '.join(kinds_for(who))}")
+    if (may == "send") != bool(deployment):
+        raise Refusal(422, "a token that may `send` needs a deployment, and no other token takes one", "give both, or neither")
+    if owner and may in ("judge", "audit"):
+        raise Refusal(422, f"a token that may `{may}` cannot be limited to an owner", "leave the owner out")
+    database.begin()
+    scope = _destination(database, who.acting("send"), deployment, owner) if deployment else Scope(owner)
+    secret = keys.make_token(database, who._replace(may=may), name=name, days=days, scope=scope)
+    about = f" for {deployment}" if deployment else f" for the owner {owner}" if owner else ""
+    return secret, f"Created the token “{name}” ({may}{about}, {days} days)"
+
+
+def _destination(database: Database, who: Who, deployment: str, owner: str) -> Scope:
+    query = "SELECT id, owner FROM deployments WHERE tenant = ? AND (name = ? OR id = ?) ORDER BY name != ?"
+    for found, present_owner in database.rows(query, who.tenant, deployment, deployment, deployment):
+        if visibility.sees_owner(who, present_owner):
+            if owner not in ("", present_owner):
+                raise Refusal(
+                    409, f"the deployment “{deployment}” already exists with another owner", "leave the owner out, or use another name"
+                )
+            return Scope(deployment=found)
+    return Scope(visibility.owner_to_assign(who, owner), new_deployment=deployment)
+
+
+def listed(database: Database, who: Who) -> list[Key]:
+    """Return the tokens that a person may revoke: their own, and for an administrator everybody's."""
+    if who.can("manage"):
+        return keys.tokens_of(database, who.tenant)
+    return [token for token in keys.tokens_of(database, who.tenant, account=who.account) if who.account or token.may in kinds_for(who)]
+
+
+def revoke(database: Database, who: Who, token_id: str) -> str:
+    """Revoke a token, and return what the audit log says about it."""
+    token = next((token for token in listed(database, who) if token.id == token_id), None)
+    if token is None:
+        raise not_found("token")
+    keys.revoke(database, token)
+    return f"Revoked the token “{token.name}” of {token.person}"

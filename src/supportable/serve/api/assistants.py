@@ -1,0 +1,100 @@
+"""`/mcp`: the tools for assistants, plus two for the stored systems that the token may see."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import cache, partial
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Any
+
+import yaml
+from starlette.responses import Response
+from starlette.types import Receive, Scope, Send
+
+from supportable.mcp.replies import ROOM, Reply, fitted
+from supportable.mcp.tools import answer_reply
+from supportable.serve import deployments, systems
+from supportable.serve.kept import selection
+from supportable.serve.kept.database import open_database
+from supportable.serve.kept.selection import System
+from supportable.serve.refusals import missing_package, not_found
+from supportable.serve.web.calls import MCP, Call, Route
+from supportable.serve.web.inputs import Input, check_inputs
+from supportable.serve.web.origins import own_origin
+
+SYSTEMS_SHOWN = 8
+_MESSAGE = Input("message", "Message", "file", required=True)
+
+
+def _brief(call: Call, system: System) -> Reply:
+    page, ending = own_origin(call.request, call.console.settings) + systems.path_of(system), next(iter(system.summary.endings), None)
+    found = {"id": system.id, "name": system.name, "owner": system.owner, "status": system.summary.status}
+    return {**found, "headline": system.summary.headline, "next_end": ending and f"{ending.day}: {ending.text}", "page": page}
+
+
+def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
+    """Return the count by status of the systems that match, and the worst of them."""
+    asked = check_inputs({**filters, "name": filters.get("name") and f"*{filters['name']}"}, systems.FILTER, strict=False)
+    chosen = systems.selected(call, asked)
+    statuses = selection.statuses(call.database, chosen)
+    found = [_brief(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
+    note = "Answers are being updated; these may be out of date." if systems.pending(call, wait=False) else ""
+    reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": found}
+    return fitted(reply, room=None if limit else ROOM, how="pass limit")
+
+
+def get_system(call: Call, system: str, full: bool = False) -> Reply:
+    """Return today's answer for a system."""
+    chosen = systems.selected(call, {})._replace(ids=(system,), every_row=True)
+    found = next(iter(list(selection.systems(call.database, chosen, limit=1))), None)
+    if found is None:
+        raise not_found("system")
+    advice = deployments.advice_for(call, systems.knowledge_of(call, found))
+    return fitted({**_brief(call, found), **answer_reply(advice, full=full)}, first=("findings",), room=None if full else ROOM)
+
+
+_TOOLS: Mapping[str, Callable[..., Reply]] = {"find_systems": find_systems, "get_system": get_system}
+
+
+@cache
+def _descriptions() -> Mapping[str, Any]:
+    found: Mapping[str, Any] = yaml.safe_load(Path(__file__).with_name("system_tools.yaml").read_text(encoding="utf-8"))
+    return found
+
+
+def _run(call: Call, tool: Callable[..., Reply], /, **arguments: Any) -> Reply:
+    """Tools run after the handler has returned, so they open the database themselves."""
+    with open_database(call.console.folder.database) as database:
+        return tool(replace(call, database=database, who=call.who.acting("read")), **arguments)
+
+
+class _McpResponse(Response):
+    """Passes an admitted request on to the SDK."""
+
+    def __init__(self, call: Call) -> None:
+        super().__init__()
+        del self.headers["content-length"]
+        self._server, self._message = call.console.assistant_tools, call[_MESSAGE.name].path.read_bytes()
+        self._tools = {name: (_descriptions()[name], partial(_run, call, tool)) for name, tool in _TOOLS.items() if call.who.can("read")}
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        unread = [{"type": "http.request", "body": self._message}]
+
+        async def replay() -> Any:
+            return unread.pop() if unread else await receive()
+
+        async def send_with_headers(message: Any) -> None:
+            await send({**message, "headers": [*message["headers"], *self.raw_headers]} if "headers" in message else message)
+
+        await self._server.answer_request(scope, replay, send_with_headers, more_tools=self._tools)
+
+
+def _mcp(call: Call) -> Response:
+    if find_spec("mcp") is None or find_spec("mcp_types") is None:
+        raise missing_package("mcp")
+    return _McpResponse(call)
+
+
+ROUTES = (Route(f"POST {MCP}", _mcp, (_MESSAGE,), needs="judge", raw_body=_MESSAGE.name),)

@@ -1,0 +1,89 @@
+"""`/metrics` for Prometheus. It is computed from the database at each request, so all servers agree, and limited to the token's owners."""
+
+# ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import UTC, datetime
+from importlib.util import find_spec
+from types import SimpleNamespace
+from typing import TYPE_CHECKING, Any
+
+from starlette.responses import Response
+
+from supportable.serve import clock, fleets, systems
+from supportable.serve.kept import selection
+from supportable.serve.kept.answers import NO_OWNER
+from supportable.serve.kept.selection import Where
+from supportable.serve.kept.summaries import END, STATUSES, term
+from supportable.serve.refusals import missing_package
+from supportable.serve.web.calls import METRICS, Call, Route
+
+if TYPE_CHECKING:
+    from prometheus_client import Metric
+
+
+def _gauge(name: str, about: str, labels: tuple[str, ...], samples: Iterable[tuple[Any, ...]]) -> Metric:
+    from prometheus_client.core import GaugeMetricFamily
+
+    family = GaugeMetricFamily(f"supportable_{name}", about, labels=labels)
+    for *values, number in samples:
+        family.add_metric(values, number)
+    return family
+
+
+def _age(moment: str) -> int:
+    return max(0, int((datetime.now(UTC) - datetime.fromisoformat(moment)).total_seconds()))
+
+
+def _next_ends(call: Call) -> Iterator[tuple[str, int]]:
+    where = Where("s.tenant = ? AND s.systems > s.kept AND t.kind = ? AND t.day >= ?", call.who.tenant, END, clock.today())
+    query = f"""SELECT s.owner, min(t.day) FROM answer_owners s JOIN answer_terms t ON t.tenant = s.tenant AND t.answer = s.answer
+        WHERE {where.among("s.owner", call.who.owners)} GROUP BY 1 ORDER BY 1"""
+    return ((owner, clock.days_left(day)) for owner, day in call.database.rows(query, *where.values))
+
+
+def _ages(call: Call) -> Iterator[Metric]:
+    where = Where("d.tenant = ?", call.who.tenant).among("coalesce(nullif(d.owner, ''), '" + NO_OWNER + "')", call.who.owners)
+    nodes = call.database.rows(
+        f"""SELECT d.owner, d.id, n.node, n.heard_at FROM node_reports n JOIN deployments d ON d.tenant = n.tenant AND d.id = n.deployment
+        WHERE {where} ORDER BY 2, 3""",
+        *where.values,
+    )
+    samples = ((term(owner) or NO_OWNER, name, node, _age(at)) for owner, name, node, at in nodes)
+    yield _gauge("node_report_age_seconds", "Time since a node was last heard from.", ("owner", "deployment", "node"), samples)
+    readings = call.database.rows(
+        f"""SELECT d.owner, d.id, max(r.at) FROM deployments d JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id
+        WHERE {where} AND (r.number = 1 OR r.how IN ('uploaded', 'sent', 'reported')) GROUP BY 1, 2""",
+        *where.values,
+    )
+    newest = {(owner, name): at for owner, name, at in readings}
+    for owner, name, _, at in nodes:
+        newest[owner, name] = max(at, newest.get((owner, name), ""))
+    oldest = {term(owner) or NO_OWNER: at for (owner, _), at in sorted(newest.items(), key=lambda entry: entry[1], reverse=True)}
+    about = "Time since the last evidence arrived, for the deployment of an owner that has waited longest."
+    yield _gauge("evidence_age_seconds", about, ("owner",), ((owner, _age(at)) for owner, at in sorted(oldest.items())))
+
+
+def _collect(call: Call) -> Iterator[Metric]:
+    owners = selection.by_owner(call.database, systems.selected(call, {}))
+    counts = ((owner.text, status, owner.statuses.get(status, 0)) for owner in owners for status in STATUSES)
+    yield _gauge("systems", "Systems by owner and status.", ("owner", "status"), counts)
+    yield _gauge("next_end_of_support_days", "Days until the next end of support among an owner's systems.", ("owner",), _next_ends(call))
+    yield from _ages(call)
+    if call.who.owners is None:
+        exports = ((fleet["id"], _age(fleet["at"])) for fleet in fleets.listed(call))
+        yield _gauge("fleet_export_age_seconds", "Time since a fleet's export was uploaded.", ("fleet",), exports)
+
+
+def _metrics(call: Call) -> Response:
+    if find_spec("prometheus_client") is None:
+        raise missing_package("prometheus-client")
+    from prometheus_client import exposition
+
+    collector: Any = SimpleNamespace(collect=lambda: _collect(call))
+    return Response(exposition.generate_latest(collector), headers={"content-type": exposition.CONTENT_TYPE_PLAIN_0_0_4})
+
+
+ROUTES = (Route(f"GET {METRICS}", _metrics, needs="metrics"),)

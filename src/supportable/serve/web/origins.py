@@ -1,0 +1,81 @@
+"""Refuses requests for other hosts and from other sites, and names the headers and cookies that protect a browser.
+
+A page in the user's browser can reach this machine under a name of its own (DNS rebinding), and can send forms to it: hence `Host`, and
+`Sec-Fetch-Site` or else `Origin`. Another port of this machine counts as another site.
+"""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+
+from starlette.requests import Request
+from starlette.responses import Response
+
+from supportable.serve.config import Settings
+from supportable.serve.refusals import Refusal
+
+_LOOPBACK = re.compile(r"(?i)(?:localhost|127\.0\.0\.1|\[::1\])(?::([0-9]{1,5}))?")
+
+POLICY = (
+    "default-src 'none'; script-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "
+    "frame-ancestors 'none'; style-src 'self'"
+)
+"""Styles stand last: a page that shows a report adds the hash of its style sheet."""
+_HEADERS = {
+    "content-security-policy": POLICY,
+    "x-content-type-options": "nosniff",
+    # With `no-referrer` browsers would send `Origin: null` with our own forms.
+    "referrer-policy": "same-origin",
+    "cross-origin-resource-policy": "same-origin",
+    "cross-origin-opener-policy": "same-origin",
+    "cache-control": "no-store",
+}
+
+
+def _is_https(settings: Settings) -> bool:
+    return settings.url.startswith("https:")
+
+
+def protect(reply: Response, settings: Settings) -> None:
+    """Add the headers that a reply has not set itself."""
+    for name, value in {**_HEADERS, **({"strict-transport-security": "max-age=31536000"} if _is_https(settings) else {})}.items():
+        reply.headers.setdefault(name, value)
+
+
+def own_origin(request: Request, settings: Settings) -> str:
+    """Return the origin under which people reach the console."""
+    return settings.url or f"http://{request.headers['host']}"
+
+
+def check_origin(request: Request, settings: Settings) -> None:
+    """Refuse unknown hosts and foreign sites; a link from elsewhere, as from a ticket, may be followed."""
+    headers, host = request.headers, request.headers.get("host", "")
+    public = settings.url.partition("://")[2]
+    # A load balancer checks a server's health by its IP address.
+    is_public = bool(public) and (host.lower() in (public, f"{public}:443") or request.scope["path"] == "/healthz")
+    if not is_public and not _LOOPBACK.fullmatch(host):
+        hint = f"open {settings.url}; a proxy must pass the Host header on" if public else "open it as 127.0.0.1 or localhost"
+        raise Refusal(400, "the console does not answer under this name", hint)
+    own = own_origin(request, settings)
+    foreign = headers.get("sec-fetch-site", "none") not in ("same-origin", "none") or headers.get("origin", own) != own
+    followed = request.method == "GET" and (headers.get("sec-fetch-mode"), headers.get("sec-fetch-dest")) == ("navigate", "document")
+    if foreign and not followed:
+        raise Refusal(403, "requests from other sites are refused", "use the pages of the console, or call the API from a program")
+
+
+def client_of(request: Request, settings: Settings) -> str:
+    """Return the sender's network address: behind a proxy the one that it appended, and the proxy's own."""
+    direct = request.client.host if request.client else ""
+    forwarded = ",".join(request.headers.getlist("x-forwarded-for")).rpartition(",")[2].strip()[:45] if settings.url else ""
+    return f"{forwarded} via {direct}" if forwarded else direct
+
+
+def cookie_name(request: Request, settings: Settings, purpose: str = "") -> str:
+    """Return the name of a cookie. `__Host-` keeps neighbouring hosts from setting it; the port keeps two local consoles apart."""
+    return ("__Host-supportable" if _is_https(settings) else f"supportable-{request.url.port or 80}") + purpose
+
+
+def set_cookie(reply: Response, settings: Settings, name: str, value: str = "", lasts: timedelta = timedelta()) -> None:
+    """Set a cookie that scripts cannot read; without a value, delete it."""
+    reply.set_cookie(name, value, max_age=int(lasts.total_seconds()), httponly=True, samesite="lax", secure=_is_https(settings))

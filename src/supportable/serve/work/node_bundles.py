@@ -1,0 +1,43 @@
+"""Reads the bundle of a node, in a worker."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+from supportable.evidence.bundles import Member, open_files
+from supportable.evidence.manifest import MANIFEST, Manifest, parse_manifest
+from supportable.evidence.read import read_files
+from supportable.facts.deployment import item_key
+from supportable.serve.kept.known import Knowledge, text_of
+from supportable.serve.refusals import Refusal
+from supportable.serve.work.tasks import UNNAMED, UNPACKED_MAX
+
+_HINT = "send the .tar.gz or .zip that `supportable collect` wrote on one node"
+_NAME_MAX = 255
+
+
+def read_bundle(path: Path) -> tuple[str, str, str]:
+    """Return the node that a bundle is from, when it was collected, and its facts as they are stored."""
+    data = path.read_bytes()
+    manifest = _manifest(data)
+    node = item_key("nodes", manifest.node or manifest.host)
+    if not (0 < len(node) <= _NAME_MAX and node.isprintable()):
+        raise Refusal(422, "the bundle's manifest names no node", _HINT)
+    try:
+        collected_at = datetime.fromisoformat(manifest.when).astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+    except (ValueError, OverflowError):
+        raise Refusal(422, "the bundle's manifest does not say when it was collected", _HINT) from None
+    reading = read_files([(node, data)], name=UNNAMED, bytes_max=UNPACKED_MAX)
+    return node, collected_at, text_of(Knowledge(reading._replace(waivers=())))
+
+
+def _manifest(data: bytes) -> Manifest:
+    members = open_files([("bundle", data)], UNPACKED_MAX)
+    found = [member.data for member in members if isinstance(member, Member) and member.name.endswith(f"/{MANIFEST}")]
+    if len(found) != 1:
+        raise Refusal(422, "this is not the bundle of one node", _HINT)
+    try:
+        return parse_manifest(found[0])
+    except (ValueError, RecursionError) as error:
+        raise Refusal(422, f"the bundle's manifest cannot be read: {error}", _HINT) from None
