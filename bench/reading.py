@@ -54,8 +54,8 @@ def main() -> None:
                 runs[f"`facts`: {name}"] = partial(spent, [sys.executable, "-m", "supportable", "facts", str(path)])
         print("| what | the other, ms | this, ms | ratio |\n|---|---:|---:|---:|")
         for name, run in runs.items():
-            other, this = map(min, zip(*([run(tree) for tree in trees] for _ in range(rounds)), strict=True))
-            print(f"| {name} | {other:.3g} | {this:.3g} | {this / other:.2f} |")
+            other, current = map(min, zip(*([run(tree) for tree in trees] for _ in range(rounds)), strict=True))
+            print(f"| {name} | {other:.3g} | {current:.3g} | {current / other:.2f} |")
 
 
 if __name__ == "__main__":

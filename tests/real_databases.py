@@ -54,7 +54,7 @@ _OF_THE_MACHINE = ("uname", "hostname", "dpkg-query", "systemd-detect-virt")
 def free_ports(count: int) -> list[int]:
     with ExitStack() as held:
         sockets = [held.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
-        return [one.getsockname()[1] for one in sockets]
+        return [socket.getsockname()[1] for socket in sockets]
 
 
 class Servers:

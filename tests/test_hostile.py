@@ -78,7 +78,7 @@ def test_a_hostile_file_is_listed_with_a_sentence(name, data, part, tmp_path):
     assert done.returncode == 0
     assert part in " ".join(done.stdout.split())
     assert "root:" not in done.stdout
-    assert [one.name for one in tmp_path.iterdir()] == [name]
+    assert [path.name for path in tmp_path.iterdir()] == [name]
 
 
 @pytest.mark.parametrize("piece", [b"{", b"[", b"- ", b"? ", b"{a: ", b"[\n", b"{ # }\n"])

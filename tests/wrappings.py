@@ -80,11 +80,19 @@ def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
 
 def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ...]]:
     """All that is said to be known, whoever reads it; of a complete list its names. Not what cites `without_line` alone."""
-    found = [one for one in look_into(unwrapped(Evidence(name, data))).found if one.source.line != without_line]
-    said = {(one.field, one.value) for one in found if isinstance(one, Observation) and one.field != "nodes"}
-    nodes = {name for one in found for name in (one.names if isinstance(one, Listed) else [one.value] if one.field == "nodes" else [])}
+    found = [entry for entry in look_into(unwrapped(Evidence(name, data))).found if entry.source.line != without_line]
+    said = {
+        (observation.field, observation.value)
+        for observation in found
+        if isinstance(observation, Observation) and observation.field != "nodes"
+    }
+    nodes = {
+        name for entry in found for name in (entry.names if isinstance(entry, Listed) else [entry.value] if entry.field == "nodes" else [])
+    }
     return (
-        said | {("a node", name) for name in nodes} | {("all nodes", tuple(sorted(one.names))) for one in found if isinstance(one, Listed)}
+        said
+        | {("a node", name) for name in nodes}
+        | {("all nodes", tuple(sorted(entry.names))) for entry in found if isinstance(entry, Listed)}
     )
 
 
@@ -119,7 +127,7 @@ def table(found: dict[str, dict[str, str]]) -> str:
     """The outcomes as Markdown, one wrapping a row, with the formats that lost something."""
     lines = ["| the text has | same facts | all but those of the lost line | fewer | none |", "| --- | --- | --- | --- | --- |"]
     for wrapping, row in found.items():
-        named = {state: ", ".join(f"`{name}`" for name, one in row.items() if one == state) for state in ("fewer", "none")}
+        named = {state: ", ".join(f"`{name}`" for name, outcome in row.items() if outcome == state) for state in ("fewer", "none")}
         count = Counter(row.values())
         lines.append(f"| {wrapping} | {count['same']} of {len(row)} | {count['rest'] or ''} | {named['fewer']} | {named['none']} |")
     count = Counter(state for row in found.values() for state in row.values())

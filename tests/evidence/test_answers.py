@@ -49,4 +49,6 @@ def test_no_folder_of_evidence_is_left_out(shared):
     """Each folder of evidence is in one of the tables, but for the one that holds dates of products and no machine."""
     folders = [folder for part in PARTS.values() for folder in part.folders]
 
-    assert sorted(folders) == sorted(one.name for one in (shared / "evidence").iterdir() if one.is_dir() and one.name != "endoflife.date")
+    assert sorted(folders) == sorted(
+        path.name for path in (shared / "evidence").iterdir() if path.is_dir() and path.name != "endoflife.date"
+    )

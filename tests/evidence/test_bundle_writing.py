@@ -23,11 +23,11 @@ def test_what_is_written_is_what_is_read_back_by_its_owner_only(place, tmp_path)
     target = tmp_path / place
     save_bundle(f"{tmp_path}/{place}", MEMBERS, "node1", 1_700_000_000)
 
-    read = {one.name: one.data for one in open_bundle(target) if isinstance(one, Member)}
+    read = {member.name: member.data for member in open_bundle(target) if isinstance(member, Member)}
     top = "" if place == "a/" else "node1/"
     assert read == {f"{target.name}/{top}{name}": data for name, data in MEMBERS}
     assert target.stat().st_mode & 0o077 == 0
-    assert [one.name for one in tmp_path.iterdir()] == [target.name]
+    assert [path.name for path in tmp_path.iterdir()] == [target.name]
     if place != "a/":
         save_bundle(f"{tmp_path}/again-{place}", MEMBERS, "node1", 1_700_000_000)
         assert (tmp_path / f"again-{place}").read_bytes() == target.read_bytes()
@@ -42,13 +42,13 @@ def test_nothing_is_written_over_and_a_place_that_cannot_be_is_refused(place, tm
         (tmp_path / name).write_text("kept")
     (tmp_path / "full").mkdir()
     (tmp_path / "full" / "x").write_text("kept")
-    before = sorted((str(one), one.is_file() and one.read_bytes()) for one in tmp_path.rglob("*"))
+    before = sorted((str(path), path.is_file() and path.read_bytes()) for path in tmp_path.rglob("*"))
 
     with pytest.raises((UsageError, SupportableError)) as refused:
         save_bundle(f"{tmp_path}/{place}", MEMBERS, "node1", 0)
 
     assert refused.value.hint
-    assert sorted((str(one), one.is_file() and one.read_bytes()) for one in tmp_path.rglob("*")) == before
+    assert sorted((str(path), path.is_file() and path.read_bytes()) for path in tmp_path.rglob("*")) == before
 
 
 def test_killed_at_any_moment_there_is_no_half_a_bundle(tmp_path):
@@ -67,8 +67,8 @@ def test_killed_at_any_moment_there_is_no_half_a_bundle(tmp_path):
         running.wait()
         running.stdout.close()
 
-    places = [one for one in tmp_path.iterdir() if not one.name.startswith(".")]
+    places = [path for path in tmp_path.iterdir() if not path.name.startswith(".")]
     assert places
     for place in places:
         members = list(open_bundle(place))
-        assert len(members) == 20 and all(isinstance(one, Member) and len(one.data) == 20_000 for one in members), place
+        assert len(members) == 20 and all(isinstance(member, Member) and len(member.data) == 20_000 for member in members), place

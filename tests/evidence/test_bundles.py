@@ -36,11 +36,11 @@ def opened(path: Path) -> list[Member | Unopened]:
 
 
 def reasons(path: Path) -> dict[str, str]:
-    return {one.name: one.reason for one in open_bundle(path) if isinstance(one, Unopened)}
+    return {member.name: member.reason for member in open_bundle(path) if isinstance(member, Unopened)}
 
 
 def names(path: Path) -> list[str]:
-    return [one.name for one in open_bundle(path) if isinstance(one, Member)]
+    return [member.name for member in open_bundle(path) if isinstance(member, Member)]
 
 
 def zip_of(path: Path, files: dict[str, bytes], method: int = zipfile.ZIP_DEFLATED) -> Path:
@@ -139,8 +139,8 @@ def test_special_files_are_never_opened(tmp_path: Path, monkeypatch: pytest.Monk
         os.mknod(tmp_path / "null", 0o666 | stat.S_IFCHR, os.makedev(1, 3))
         expected["null"] = "a device, which is not read"
     monkeypatch.setattr(os, "open", lambda *_: pytest.fail("opened"))
-    with socket.socket(socket.AF_UNIX) as one:
-        one.bind("socket")
+    with socket.socket(socket.AF_UNIX) as listener:
+        listener.bind("socket")
         assert reasons(tmp_path) == {f"{tmp_path.name}/{name}": reason for name, reason in expected.items()}
 
 
@@ -200,7 +200,7 @@ def test_no_permission_inside_a_directory_stops_nothing_else(tmp_path: Path, mon
 def test_a_file_without_read_permission_is_left(tmp_path: Path) -> None:
     """A real file with mode 000 is named and left; root, who may read everything, becomes somebody else for the test."""
     file_of(tmp_path / "secret", b"1").chmod(0)
-    for folder in (tmp_path, *(one for one in tmp_path.parents if one.name.startswith(("pytest-", "popen-")))):
+    for folder in (tmp_path, *(parent for parent in tmp_path.parents if parent.name.startswith(("pytest-", "popen-")))):
         folder.chmod(0o755)
     if os.geteuid() == 0:
         os.seteuid(65534)
@@ -259,7 +259,7 @@ def test_the_largest_file_fits_and_one_byte_more_does_not(tmp_path: Path, peak_m
         file.truncate(64 * MIB)
     with (tmp_path / "b").open("wb") as file:
         file.truncate(64 * MIB + 1)
-    sizes = [len(one.data) if isinstance(one, Member) else one.reason for one in open_bundle(tmp_path)]
+    sizes = [len(member.data) if isinstance(member, Member) else member.reason for member in open_bundle(tmp_path)]
     assert sizes == [64 * MIB, "it is 64 MiB; files over 64 MiB are not read"]
     assert peak_mib() < 150
 
@@ -293,7 +293,7 @@ def test_the_number_of_files_is_limited(tmp_path: Path, monkeypatch: pytest.Monk
         (tmp_path / "x" / name).parent.mkdir(parents=True, exist_ok=True)
         file_of(tmp_path / "x" / name, b"")
     *read, rest = opened(tmp_path / "x")
-    assert [one.name for one in read] == ["x/a/1", "x/a/2", "x/b/3"]
+    assert [member.name for member in read] == ["x/a/1", "x/a/2", "x/b/3"]
     assert rest == Unopened("x", "the limit of 3 files was reached, and 2 more were left unread")
 
 
@@ -306,7 +306,7 @@ def test_logs_do_not_use_up_what_evidence_needs(form, tmp_path, monkeypatch):
         (tmp_path / file).write_text("a")
     place = tmp_path / "x" if form == "folder" else Path(shutil.make_archive(str(tmp_path / "y"), form, tmp_path / "x"))
 
-    assert [one.name.partition("/")[2] for one in open_bundle(place) if isinstance(one, Member)] == ["n1/cib.xml", "n2/cib.xml"]
+    assert [member.name.partition("/")[2] for member in open_bundle(place) if isinstance(member, Member)] == ["n1/cib.xml", "n2/cib.xml"]
 
 
 def test_a_directory_with_too_many_entries_is_cut_in_the_order_of_its_names(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -315,7 +315,7 @@ def test_a_directory_with_too_many_entries_is_cut_in_the_order_of_its_names(tmp_
     for number in range(9, -1, -1):
         file_of(tmp_path / str(number), b"")
     *read, rest = opened(tmp_path)
-    assert [one.name[-1] for one in read] == ["0", "1"]
+    assert [member.name[-1] for member in read] == ["0", "1"]
     assert rest.reason == "the limit of 2 files was reached, and at least 8 more were left unread"
 
 
@@ -339,10 +339,10 @@ def test_the_bytes_of_a_bundle_are_limited(kind: str, tmp_path: Path, monkeypatc
     elif kind == "zip":
         zip_of(path, files)
     else:
-        file_of(path, tar_bytes(*(entry(*one) for one in files.items()), mode="w:gz" if kind == "tar.gz" else "w"))
+        file_of(path, tar_bytes(*(entry(*content) for content in files.items()), mode="w:gz" if kind == "tar.gz" else "w"))
     found = opened(path)
-    assert sum(len(one.data) for one in found if isinstance(one, Member)) <= 5000
-    assert len([one for one in found if isinstance(one, Member)]) in (2, 3)
+    assert sum(len(member.data) for member in found if isinstance(member, Member)) <= 5000
+    assert len([member for member in found if isinstance(member, Member)]) in (2, 3)
     assert "the limit of 4.9 KiB in total was reached" in found[-1].reason
 
 
@@ -383,7 +383,7 @@ def test_long_and_foreign_names_in_a_tar_are_read(form: int, mode: str, tmp_path
     long = "/".join(["é" * 60] * 5)
     entries = entry("link", kind=tarfile.SYMTYPE, target="t" * 200), entry(long, b"1"), entry("next", b"2")
     found = opened(file_of(tmp_path / "x.tar", tar_bytes(*entries, mode=mode, form=form)))
-    assert [one for one in found if isinstance(one, Member)] in (
+    assert [member for member in found if isinstance(member, Member)] in (
         [Member("x.tar/next", b"2"), Member(f"x.tar/{long}", b"1")],
         [Member(f"x.tar/{long}", b"1"), Member("x.tar/next", b"2")],
     )
@@ -458,8 +458,8 @@ def test_of_two_members_with_one_name_the_first_is_read(kind: str, tmp_path: Pat
     else:
         file_of(path, tar_bytes(entry("a", b"1"), entry("a", b"2"), entry("./a", b"3"), mode="w:gz" if kind == "tar.gz" else "w"))
     found = opened(path)
-    assert [one.name for one in found] == ["x/a"] * 3
-    assert [one for one in found if isinstance(one, Unopened)] == [
+    assert [member.name for member in found] == ["x/a"] * 3
+    assert [member for member in found if isinstance(member, Unopened)] == [
         Unopened("x/a", "its name appears twice in the archive, and only the first entry was read")
     ] * 2
 
@@ -473,8 +473,8 @@ def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kin
         zip_of(path, bad)
     else:
         file_of(path, tar_bytes(*(entry(name, data) for name, data in bad.items())))
-    one, two = opened(path)
-    assert one == Member("x/a\\x1b]0;x\\x07", b"1")
+    first, two = opened(path)
+    assert first == Member("x/a\\x1b]0;x\\x07", b"1")
     assert two == Unopened("x/" + "b" * 1024 + "...", "its name is longer than 1,024 characters")
 
 
@@ -617,15 +617,15 @@ def test_a_header_that_claims_any_size_takes_no_memory(
     path = file_of(tmp_path / "x", pack(tar_bytes(entry("a", b"1"))[:1024] + info.tobuf(tarfile.GNU_FORMAT) + bytes(4096)))
     found = opened(path)
     assert found[0] == Member("x/a", b"1")
-    assert all(isinstance(one, Unopened) for one in found[1:])
+    assert all(isinstance(member, Unopened) for member in found[1:])
     assert found[-1].name == "x"
     assert peak_mib() < 5
 
 
 def test_ten_thousand_headers_of_headers_do_not_nest(tmp_path: Path) -> None:
     """Headers that only speak about the next header are passed one by one, not by recursion."""
-    one = tarfile.TarInfo._create_pax_generic_header({"comment": "x"}, tarfile.XHDTYPE, "utf-8")
-    path = file_of(tmp_path / "x", one * 10_000 + tar_bytes(entry("a", b"1")))
+    header = tarfile.TarInfo._create_pax_generic_header({"comment": "x"}, tarfile.XHDTYPE, "utf-8")
+    path = file_of(tmp_path / "x", header * 10_000 + tar_bytes(entry("a", b"1")))
     assert opened(path) == [Member("x/a", b"1")]
 
 
@@ -770,8 +770,10 @@ def test_no_damage_makes_a_bundle_raise(kind: str, tmp_path: Path) -> None:
             data = data[:at] + added + data[at + removed + len(added) if removed < 3 else at :]
         path.write_bytes(data)
         found = opened(path)
-        assert all(isinstance(one, Member | Unopened) and one.name.split("/")[0] == "x" and one.name.isprintable() for one in found)
-        assert all(one.reason for one in found if isinstance(one, Unopened))
+        assert all(
+            isinstance(member, Member | Unopened) and member.name.split("/")[0] == "x" and member.name.isprintable() for member in found
+        )
+        assert all(member.reason for member in found if isinstance(member, Unopened))
         assert found == opened(path)
 
     check()
@@ -792,8 +794,8 @@ def test_a_changed_tar_header_with_a_right_checksum_never_raises(kind: str, tmp_
             data[start + 148 : start + 156] = b" " * 8
             data[start + 148 : start + 156] = b"%06o\0 " % sum(data[start : start + 512])
         path.write_bytes(data if kind == "tar" else gzip.compress(data, 1))
-        for one in opened(path):
-            assert isinstance(one, Member | Unopened)
+        for member in opened(path):
+            assert isinstance(member, Member | Unopened)
 
     check()
 
@@ -821,7 +823,9 @@ def test_a_directory_and_its_zip_and_tar_say_the_same(tmp_path: Path) -> None:
     with tarfile.open(tmp_path / "t", "w") as tar:
         tar.add(tmp_path / "x", ".")
     zip_of(tmp_path / "z", FILES)
-    found = [[(one.name.split("/", 1)[1], one.data) for one in opened(tmp_path / name) if isinstance(one, Member)] for name in "xtz"]
+    found = [
+        [(member.name.split("/", 1)[1], member.data) for member in opened(tmp_path / name) if isinstance(member, Member)] for name in "xtz"
+    ]
     assert found[0] == found[1] == found[2]
     assert len(found[0]) == 4
 
@@ -835,9 +839,9 @@ def test_one_member_is_in_memory_at_a_time(tmp_path: Path, peak_mib: Callable[[]
             tar.add(tmp_path / f"{number}", f"{number}")
     tracemalloc.reset_peak()
     total = 0
-    for one in open_bundle(tmp_path):
-        assert isinstance(one, Member)
-        total += len(one.data)
+    for member in open_bundle(tmp_path):
+        assert isinstance(member, Member)
+        total += len(member.data)
     assert total == 13 * 32 * MIB
     assert peak_mib() < 110
 

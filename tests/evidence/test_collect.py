@@ -56,12 +56,12 @@ def test_bundles_of_all_nodes_are_one_deployment(tmp_path):
     reading = read_evidence(places)
 
     nodes = reading.deployment.listing("nodes")
-    assert nodes.complete and [one.name for one in nodes.items] == ["n1", "n2"]
-    assert all(one.facts["nodes.os.architecture"].value == "x64" for one in nodes.items)
+    assert nodes.complete and [node.name for node in nodes.items] == ["n1", "n2"]
+    assert all(node.facts["nodes.os.architecture"].value == "x64" for node in nodes.items)
     assert reading.deployment.unattributed == ()
     assert [name for name, fact in reading.deployment.facts.items() if isinstance(fact, Unknown)] == []
     assert reading.deployment.fact("cluster.token_timeout_ms").value == 5000
-    kept = [one.data for place in places for one in open_bundle(Path(place)) if isinstance(one, Member)]
+    kept = [member.data for place in places for member in open_bundle(Path(place)) if isinstance(member, Member)]
     assert len(kept) == 8 and not [data for data in kept if b"geheim" in data and b"schema" not in data]
 
 
@@ -89,7 +89,7 @@ def test_a_changed_file_is_not_read_and_said(tmp_path):
 
     assert "cluster.fencing_enabled" not in reading.deployment.facts
     assert reading.deployment.fact("cluster.token_timeout_ms").value == 5000
-    assert [one.file for one in reading.unread] == ["a/commands/cib.xml"]
+    assert [skipped.file for skipped in reading.unread] == ["a/commands/cib.xml"]
     assert "modified after collection" in reading.unread[0].reason
     assert "a/commands/cib.xml" not in [file for file, _ in reading.read]
 
@@ -99,12 +99,12 @@ def test_the_manifest_may_come_last(tmp_path):
     folder = unpacked(tmp_path)
     (folder / "files" / "etc" / "corosync" / "corosync.conf").write_text(COROSYNC.replace("5000", "9000"))
     with tarfile.open(tmp_path / "b.tar.gz", "w:gz") as tar:
-        for path in sorted((one for one in folder.rglob("*") if one.is_file()), key=lambda one: one.name == "MANIFEST.json"):
+        for path in sorted((file for file in folder.rglob("*") if file.is_file()), key=lambda file: file.name == "MANIFEST.json"):
             tar.add(path, f"b/{path.relative_to(folder)}")
     reading = read_evidence([tmp_path / "b.tar.gz"])
 
     assert "cluster.token_timeout_ms" not in reading.deployment.facts
-    assert [one.file for one in reading.unread] == ["b.tar.gz/b/files/etc/corosync/corosync.conf"]
+    assert [skipped.file for skipped in reading.unread] == ["b.tar.gz/b/files/etc/corosync/corosync.conf"]
 
 
 def test_removed_and_added_files_are_said_and_a_users_own_file_beside_is_read(tmp_path):
@@ -115,7 +115,7 @@ def test_removed_and_added_files_are_said_and_a_users_own_file_beside_is_read(tm
     (folder / "mine.yaml").write_text("hardware: {vendor: Contoso}\n")
     reading = read_evidence([folder])
 
-    assert {one.file: one.reason.split(":")[0].split(",")[0] for one in reading.unread} == {
+    assert {skipped.file: skipped.reason.split(":")[0].split(",")[0] for skipped in reading.unread} == {
         "a/commands/cib.xml": "listed in `a/MANIFEST.json`",
         "a/commands/more.conf": "added after collection",
     }
@@ -131,7 +131,7 @@ def test_a_damaged_manifest_is_said_and_stops_nothing(tmp_path):
     reading = read_evidence([folder])
 
     assert reading.deployment.fact("cluster.fencing_enabled").value is True
-    assert [(one.file, "truncated or damaged" in one.reason) for one in reading.unread] == [("a/MANIFEST.json", True)]
+    assert [(skipped.file, "truncated or damaged" in skipped.reason) for skipped in reading.unread] == [("a/MANIFEST.json", True)]
 
 
 def test_facts_show_what_was_not_collected(tmp_path, capsys):
@@ -140,9 +140,9 @@ def test_facts_show_what_was_not_collected(tmp_path, capsys):
     place = bundle(f"{tmp_path}/a.tar.gz", "n1", tmp_path / "n1", failing, Item("y", (), (Run("v.txt", ("no-such-command",)),)))
 
     assert main(["facts", place]) == 0
-    told = " ".join(capsys.readouterr().out.split())
-    assert "a.tar.gz/n1/commands/pcs_status.txt: not collected: `sh -c" in told and "exit code 3: broken" in told
-    assert "a.tar.gz/n1/MANIFEST.json: not found on the machine: `no-such-command`" in told
+    report = " ".join(capsys.readouterr().out.split())
+    assert "a.tar.gz/n1/commands/pcs_status.txt: not collected: `sh -c" in report and "exit code 3: broken" in report
+    assert "a.tar.gz/n1/MANIFEST.json: not found on the machine: `no-such-command`" in report
     assert main(["facts", place, "--format", "json"]) == 0
     assert len(json.loads(capsys.readouterr().out)["unread"]) == 2
 
@@ -153,12 +153,12 @@ def test_the_list_shows_every_command_and_file_before_anything_runs(tmp_path, ca
     monkeypatch.setenv("COLUMNS", "80")
     assert main(["collect", "--list"]) == 0
     text = capsys.readouterr().out
-    told = " ".join(text.split())
+    report = " ".join(text.split())
     assert main(["collect", "--list", "--format", "json"]) == 0
     rows = json.loads(capsys.readouterr().out)["items"]
 
-    assert all(" ".join(way.how.split()) in told and one.why in told for one in ITEMS for way in one.ways)
-    assert [[way.partition(" (in ")[0] for way in row["ways"]] for row in rows] == [[way.how for way in one.ways] for one in ITEMS]
+    assert all(" ".join(way.how.split()) in report and entry.why in report for entry in ITEMS for way in entry.ways)
+    assert [[way.partition(" (in ")[0] for way in row["ways"]] for row in rows] == [[way.how for way in entry.ways] for entry in ITEMS]
     assert max(map(len, text.splitlines())) <= 100 and list(tmp_path.iterdir()) == []
 
 
@@ -168,17 +168,19 @@ def test_the_command_collects_on_this_machine(tmp_path, capsys, monkeypatch):
         pytest.skip("this is no Linux machine")
     monkeypatch.chdir(tmp_path)
     code = main(["collect", "--time-limit", "5", "--format", "json"])
-    told = json.loads(capsys.readouterr().out)
+    report = json.loads(capsys.readouterr().out)
     again = main(["collect", "-o", "b.zip", "--time-limit", "5"])
     text = capsys.readouterr().out
 
-    kept = [one for one in told["items"] if one["outcome"] == "collected"]
+    kept = [entry for entry in report["items"] if entry["outcome"] == "collected"]
     assert code == again and code in (0, 3, 10)
-    assert "commands/uname.txt" in [one["name"] for one in kept]
-    assert all(one["reason"] for one in told["items"] if one["outcome"] != "collected")
-    assert told["bundle"].startswith("supportable-") and Path(told["bundle"]).is_file()
+    assert "commands/uname.txt" in [entry["name"] for entry in kept]
+    assert all(entry["reason"] for entry in report["items"] if entry["outcome"] != "collected")
+    assert report["bundle"].startswith("supportable-") and Path(report["bundle"]).is_file()
     assert "b.zip" in text and "Next steps" in text
-    assert not [one for one in read_evidence([told["bundle"]]).unread if "hash" in one.reason or "names it" in one.reason]
+    assert not [
+        skipped for skipped in read_evidence([report["bundle"]]).unread if "hash" in skipped.reason or "listed in" in skipped.reason
+    ]
 
 
 @pytest.mark.parametrize(
@@ -216,7 +218,7 @@ ENTRIES = st.builds(
 )
 
 
-@given(st.lists(ENTRIES, max_size=3, unique_by=lambda one: one.name), st.text(max_size=12), st.data())
+@given(st.lists(ENTRIES, max_size=3, unique_by=lambda entry: entry.name), st.text(max_size=12), st.data())
 @settings(max_examples=60)
 def test_a_manifest_is_read_back_as_written_and_damage_is_one_sentence(entries, text, data):
     """Whatever is in it; cut, changed or mixed with other bytes it is read or refused with a line, never anything else."""
@@ -262,5 +264,5 @@ def test_two_manifests_speak_of_their_own_folders(tmp_path):
     (tmp_path / "all" / "n2" / "commands" / "cib.xml").write_text("<cib/>")
     reading = read_evidence([tmp_path / "all"])
 
-    assert [one.file for one in reading.unread] == ["all/n2/commands/cib.xml"]
-    assert all(one.facts["nodes.os.architecture"].value == "x64" for one in reading.deployment.listing("nodes").items)
+    assert [skipped.file for skipped in reading.unread] == ["all/n2/commands/cib.xml"]
+    assert all(node.facts["nodes.os.architecture"].value == "x64" for node in reading.deployment.listing("nodes").items)

@@ -70,7 +70,7 @@ def test_a_pasted_text_gives_what_its_expectation_says(case):
         for field in case.get("unknown", [])
         if shown(deployment.fact(field)) is not None
     ]
-    if "message" in case and not ["`" in one.reason for one in found.unread]:
+    if "message" in case and not ["`" in skipped.reason for skipped in found.unread]:
         wrong.append("nothing says what to give instead")
 
-    assert wrong == [], [f"{one.file}: {one.reason}" for one in found.unread]
+    assert wrong == [], [f"{skipped.file}: {skipped.reason}" for skipped in found.unread]

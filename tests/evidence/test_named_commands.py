@@ -91,7 +91,7 @@ NO_COMMANDS = {"none", "yes", "supported", "broadcast", "changes: none"}
 
 def named() -> set[str]:
     """The commands that the catalogue of fields names, without what exports their answer."""
-    texts = [one.collect for one in (*FIELDS.values(), *LISTINGS.values())]
+    texts = [entry.collect for entry in (*FIELDS.values(), *LISTINGS.values())]
     found = {re.sub(r" \| Export-Clixml$", "", words) for text in texts for words in re.findall("`([^`]+)`", text)}
     return {words for words in found if COMMAND.fullmatch(words) and words not in NO_COMMANDS}
 
@@ -104,7 +104,7 @@ def test_the_printed_output_of_a_named_command_is_read(command: str):
     text = f"{prompt}{command}{end}\n".encode() + (output if isinstance(output, bytes) else output.encode())
     seen = look_into(Evidence("terminal.txt", text))
 
-    assert fact in {one.listing if isinstance(one, Listed) else one.field for one in seen.found}, seen.reason
+    assert fact in {entry.listing if isinstance(entry, Listed) else entry.field for entry in seen.found}, seen.reason
 
 
 def test_a_named_command_that_is_not_read_is_told_with_its_fact():

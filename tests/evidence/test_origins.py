@@ -32,11 +32,13 @@ OBSERVED = st.lists(
 def test_the_account_gives_the_deployments_facts_and_loses_no_observation(found, name: str):
     """Each origin has the fact that the deployment has; every observation of the field stands in exactly one place."""
     deployment = assemble("d", found)
-    told = origins(name, found)
-    shown = [one for origin in told.origins for one in origin.observations] + list(told.stray)
+    result = origins(name, found)
+    shown = [observation for origin in result.origins for observation in origin.observations] + list(result.stray)
 
-    assert sorted(map(repr, shown)) == sorted(repr(one) for one in found if isinstance(one, Observation) and one.field == name)
-    for origin in told.origins:
+    assert sorted(map(repr, shown)) == sorted(
+        repr(observation) for observation in found if isinstance(observation, Observation) and observation.field == name
+    )
+    for origin in result.origins:
         if name == "cluster.name":
             assert origin.fact == deployment.fact(name)
         elif name == "nodes.virtual":
@@ -46,21 +48,21 @@ def test_the_account_gives_the_deployments_facts_and_loses_no_observation(found,
 
 def test_nobody_looked_and_two_sources_disagree_are_two_reasons():
     """An unknown fact says which of the reasons it is."""
-    one, other = Observation("cluster.name", "a", Source("x", 1)), Observation("cluster.name", "b", Source("y", 1))
+    first, other = Observation("cluster.name", "a", Source("x", 1)), Observation("cluster.name", "b", Source("y", 1))
 
     assert [origin.why_unknown for origin in origins("cluster.name", []).origins] == ["nobody-looked"]
-    assert [origin.why_unknown for origin in origins("cluster.name", [one, other]).origins] == ["sources-disagree"]
-    assert [origin.fact for origin in origins("cluster.name", [one]).origins] == [Known("a", (Source("x", 1),))]
+    assert [origin.why_unknown for origin in origins("cluster.name", [first, other]).origins] == ["sources-disagree"]
+    assert [origin.fact for origin in origins("cluster.name", [first]).origins] == [Known("a", (Source("x", 1),))]
 
 
 def test_what_belongs_to_no_machine_is_shown_as_such():
     """Between two machines named equally near, an observation counts for neither, and the fact says so."""
     named = [Observation("nodes", name, Source(f"{name}/a", 1), name) for name in ("n1", "n2")]
     stray = Observation("nodes.virtual", True, Source("z", 1), THIS_MACHINE)
-    told = origins("nodes.virtual", [*named, stray])
+    result = origins("nodes.virtual", [*named, stray])
 
-    assert told.stray == (stray,)
-    assert [origin.why_unknown for origin in told.origins] == ["machine-not-named", "machine-not-named"]
+    assert result.stray == (stray,)
+    assert [origin.why_unknown for origin in result.origins] == ["machine-not-named", "machine-not-named"]
 
 
 def test_a_name_that_is_neither_field_nor_listing_is_a_mistake_of_the_caller():
@@ -75,9 +77,9 @@ def test_a_fact_that_has_sources_is_never_one_that_nobody_looked_at():
     for number, day in enumerate(("2019-01-15", "2019-02-01", "2019-03-20")):
         said.append(Observation("changes.made_on", day, Source("record", number + 1), f"change {number}"))
 
-    told = origins("changes.validated_by", said)
+    result = origins("changes.validated_by", said)
 
-    assert [one.why_unknown for one in told.origins] == [None, "other-facts", "other-facts"]
-    for number, origin in enumerate(told.origins, 1):
+    assert [origin.why_unknown for origin in result.origins] == [None, "other-facts", "other-facts"]
+    for number, origin in enumerate(result.origins, 1):
         assert origin.concluded and origin.observations == ()
         assert origin.fact.sources == (Source("record", number), Source("report", 1))

@@ -25,7 +25,7 @@ def still_known(text: bytes) -> list[str]:
     """The nodes of which anything is left of the old system after this text."""
     nodes = with_reading(read_files(OLD).deployment, read_files({"new.txt": text})).listing("nodes")
     assert nodes.complete
-    return [one.name for one in nodes.items if any(name.startswith("nodes.os.") for name in one.values)]
+    return [item.name for item in nodes.items if any(name.startswith("nodes.os.") for name in item.values)]
 
 
 @pytest.mark.parametrize("text", OF_N1)
@@ -34,7 +34,7 @@ def test_another_system_is_unknown_with_its_line(text: bytes):
     fact = read_files({"new.txt": text}).deployment.listing("nodes").items[0].fact(RELEASE)
 
     assert isinstance(fact, Unknown)
-    assert [(one.file, one.line) for one in fact.sources] == [("new.txt", 2)]
+    assert [(source.file, source.line) for source in fact.sources] == [("new.txt", 2)]
     assert still_known(text) == ["n2"]
 
 

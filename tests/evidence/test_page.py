@@ -40,7 +40,7 @@ def test_what_is_not_read_of_the_real_evidence_is_what_the_page_says(shared):
     """Every file that is not read is one of those that are named, and none of them is read."""
     folder = shared / "evidence"
     found = gather([folder])
-    unread = {one.file.partition("/")[2] for one in found.unread}
+    unread = {skipped.file.partition("/")[2] for skipped in found.unread}
     read = {file.partition("/")[2] for file, _ in found.read}
 
     assert [file for file in sorted(unread) if not NOT_READ.fullmatch(file)] == []

@@ -36,4 +36,4 @@ def test_an_output_far_down_in_a_post_is_cited_by_its_line(above: int, output: s
     """The words and marks above an output neither hide it nor move it."""
     text = "We have tried many things since Monday.\n" * above + output + "\n"
 
-    assert {one.source.line for one in look_into(Evidence("a", text.encode())).found} == {text.count("\n")}
+    assert {entry.source.line for entry in look_into(Evidence("a", text.encode())).found} == {text.count("\n")}

@@ -18,13 +18,21 @@ TERMINAL = (
 
 
 def facts(text: bytes) -> set[tuple[object, ...]]:
-    return {(one.field, one.item, one.value) for one in look_into(Evidence("a.txt", text)).found if isinstance(one, Observation)}
+    return {
+        (observation.field, observation.item, observation.value)
+        for observation in look_into(Evidence("a.txt", text)).found
+        if isinstance(observation, Observation)
+    }
 
 
 def test_each_output_goes_to_its_reader_and_two_machines_stay_two():
     """What the prompt names is the machine; what nobody reads is counted, with its command."""
     seen = look_into(Evidence("a.txt", TERMINAL))
-    packs = {one.item: (one.value, one.source.line) for one in seen.found if isinstance(one, Observation) and "service_pack" in one.field}
+    packs = {
+        observation.item: (observation.value, observation.source.line)
+        for observation in seen.found
+        if isinstance(observation, Observation) and "service_pack" in observation.field
+    }
 
     assert seen.known == ("pcs-status", "corosync-conf", "os-release")
     assert {item: TERMINAL.split(b"\n")[line - 1] for item, (_, line) in packs.items()} == {
@@ -48,7 +56,7 @@ def test_a_filter_takes_away_what_would_say_otherwise():
 
     assert ("cluster.fencing_enabled", None, ABSENT) in whole - part
     assert (found, None, "freeze") in part
-    assert not [one for one in look_into(Evidence("a", b"$ pcs config | grep -v x\n" + text)).found if isinstance(one, Listed)]
+    assert not [entry for entry in look_into(Evidence("a", b"$ pcs config | grep -v x\n" + text)).found if isinstance(entry, Listed)]
 
 
 def test_a_comment_that_looks_like_a_command_splits_no_deployment_file():

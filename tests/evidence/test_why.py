@@ -93,7 +93,10 @@ def test_json_has_the_same(bundle, capsys):
 
     assert made["schema"] == "supportable/facts-why/1"
     assert (fact["item"], fact["state"], fact["why_unknown"]) == ("n1", "unknown", "sources-disagree")
-    assert {(one["value"], one["written"], one["reader"], one["names_its_machine"]) for one in fact["observations"]} == {
+    assert {
+        (observation["value"], observation["written"], observation["reader"], observation["names_its_machine"])
+        for observation in fact["observations"]
+    } == {
         ("kvm", "kvm", "hostnamectl", True),
         ("vmware", "vmware", "machine-value", False),
     }

@@ -90,12 +90,12 @@ def test_a_folder_that_has_the_name_of_a_node_names_it(file: str, owner: str | N
 
 def test_a_list_is_complete_only_if_all_sources_of_it_agree():
     """One list makes it complete; another list, or a machine that is in none, makes it open again and says why."""
-    one = Listed("nodes", ("a", "b"), A)
+    first = Listed("nodes", ("a", "b"), A)
 
-    assert assemble("d", [one]).listing("nodes").complete
-    assert assemble("d", [one, Listed("nodes", ("B", "A.example"), B)]).listing("nodes").complete
-    assert "disagree" in assemble("d", [one, Listed("nodes", ("a",), B)]).listing("nodes").reason
-    assert "`c`" in assemble("d", [one, Observation("nodes.virtual", True, B, "c")]).listing("nodes").reason
+    assert assemble("d", [first]).listing("nodes").complete
+    assert assemble("d", [first, Listed("nodes", ("B", "A.example"), B)]).listing("nodes").complete
+    assert "disagree" in assemble("d", [first, Listed("nodes", ("a",), B)]).listing("nodes").reason
+    assert "`c`" in assemble("d", [first, Observation("nodes.virtual", True, B, "c")]).listing("nodes").reason
 
 
 def test_secrets_in_texts_do_not_become_facts():

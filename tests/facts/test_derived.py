@@ -71,17 +71,17 @@ def test_it_names_what_it_rests_on():
 
 
 @pytest.mark.parametrize(
-    ("one", "other", "told"),
+    ("first", "second", "told"),
     [
         (("nodes.virtual", False), ("nodes.hypervisor", "vmware"), "`virtual: false` in a.yaml:1; `hypervisor: vmware` in a.yaml:2"),
         (("nodes.virtual", True), ("nodes.hypervisor", ABSENT), "`virtual: true` in a.yaml:1; `hypervisor: none` in a.yaml:2"),
     ],
 )
-def test_a_hypervisor_under_a_physical_machine_is_a_contradiction(one, other, told):
+def test_a_hypervisor_under_a_physical_machine_is_a_contradiction(first, second, told):
     """Both facts are unknown, with both places, and nothing follows from either."""
-    deployment = made(one, other)
+    deployment = made(first, second)
 
-    for field, _ in (one, other):
+    for field, _ in (first, second):
         assert fact(deployment, field) == Unknown(f"sources disagree: {told}", (Source("a.yaml", 1), Source("a.yaml", 2)))
     assert value(deployment, "nodes.cloud") is None
 
@@ -102,14 +102,14 @@ def test_what_is_only_usual_is_for_the_answer():
 def test_each_rule_gives_a_value_of_its_field(rule):
     """The table names fields and values that there are, and says why."""
     for name, values in ((rule.field, (rule.value,)), *((field, getattr(test, "values", ())) for field, test in rule.when)):
-        named = [one for one in values if isinstance(one, str)]
+        named = [value for value in values if isinstance(value, str)]
         assert FIELDS[name].kind != "name" or set(named) <= set(FIELDS[name].values)
     assert rule.why
 
 
 def test_a_product_is_no_contradiction_to_what_it_is_built_on():
     """A guest sees KVM; who says Proxmox VE says more. Two products, or Xen under it, remain a contradiction."""
-    kvm, proxmox, xen = (("nodes.hypervisor", one) for one in ("kvm", "proxmox-ve", "xen"))
+    kvm, proxmox, xen = (("nodes.hypervisor", hypervisor) for hypervisor in ("kvm", "proxmox-ve", "xen"))
 
     assert value(made(kvm, proxmox), "nodes.hypervisor") == "proxmox-ve"
     assert value(made(kvm, kvm), "nodes.hypervisor") == "kvm"

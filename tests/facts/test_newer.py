@@ -29,8 +29,8 @@ def test_what_belonged_to_a_replaced_fact_goes():
     assert first(with_newer(node(os="RHEL 9.4"), node(os="RHEL 9"))) == first(node(os="RHEL 9.4"))
     bought = node(os={"release": "Windows Server 2012 R2", "extended_support": "ESU"})
     assert first(with_newer(bought, node(os="Windows Server 2016"))) == first(node(os="Windows Server 2016"))
-    one, other = node(virtual=False), node(hypervisor="VMware vSphere 8")
-    assert (first(with_newer(one, other)), first(with_newer(other, one))) == (first(other), first(one))
+    physical, other = node(virtual=False), node(hypervisor="VMware vSphere 8")
+    assert (first(with_newer(physical, other)), first(with_newer(other, physical))) == (first(other), first(physical))
 
 
 def test_a_disagreement_is_never_lost():
@@ -46,4 +46,4 @@ def test_only_a_complete_list_removes_nodes():
     whole = with_newer(node(), deployment_from({"nodes": [{"name": "b"}]})).listing("nodes")
     part = with_newer(node(), deployment_from({"nodes": {"partial": True, "items": [{"name": "b", "os": "RHEL 9"}]}})).listing("nodes")
 
-    assert [([one.name for one in each.items], each.complete) for each in (whole, part)] == [(["b"], True), (["a", "b"], False)]
+    assert [([item.name for item in listing.items], listing.complete) for listing in (whole, part)] == [(["b"], True), (["a", "b"], False)]

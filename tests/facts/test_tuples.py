@@ -22,28 +22,33 @@ def defined() -> list[type]:
     paths = [path for path in root.rglob("*.py") if "facts.tuples import" in path.read_text()]
     modules = [import_module(".".join(path.relative_to(root.parent).with_suffix("").parts)) for path in paths]
     return [
-        one
+        member
         for module in modules
-        for one in vars(module).values()
-        if isinstance(one, type) and hasattr(one, "_fields") and one.__module__ == module.__name__
+        for member in vars(module).values()
+        if isinstance(member, type) and hasattr(member, "_fields") and member.__module__ == module.__name__
     ]
 
 
 def behaviour(kind) -> list[object]:
     """All that a program can see of a named tuple."""
     fields = kind._fields
-    one = kind(**{name: name.upper() for name in reversed(fields)})
-    seen = [repr(one), one._asdict(), [getattr(one, name) for name in fields], kind.__match_args__, kind.__bases__]
+    instance = kind(**{name: name.upper() for name in reversed(fields)})
+    seen = [repr(instance), instance._asdict(), [getattr(instance, name) for name in fields], kind.__match_args__, kind.__bases__]
     seen += [
-        repr(one._replace(**{fields[-1]: 1})),
+        repr(instance._replace(**{fields[-1]: 1})),
         repr(kind._make(fields)),
         repr(kind(*fields[: len(fields) - len(kind._field_defaults)])),
     ]
-    for mistake in (lambda: kind(*fields, 1), lambda: kind(nothing=1), lambda: one._replace(nothing=1), lambda: setattr(one, "more", 1)):
+    for mistake in (
+        lambda: kind(*fields, 1),
+        lambda: kind(nothing=1),
+        lambda: instance._replace(nothing=1),
+        lambda: setattr(instance, "more", 1),
+    ):
         with pytest.raises((TypeError, ValueError, AttributeError)) as raised:
             mistake()
         seen.append(str(raised.value))
-    return [*seen, [(each.name, each.default) for each in inspect.signature(kind).parameters.values()]]
+    return [*seen, [(parameter.name, parameter.default) for parameter in inspect.signature(kind).parameters.values()]]
 
 
 def test_every_class_behaves_as_that_of_the_standard_library():

@@ -48,19 +48,19 @@ def collect(
     check_place(place)
     found = list(fetch(items, around(environment, limit_s, root, login=login), lambda: False, told))
     texts: dict[str, str] = {}
-    for one in found:
-        texts[one.item] = texts.get(one.item, "") + (one.data or b"").decode("utf-8", "replace")
+    for result in found:
+        texts[result.item] = texts.get(result.item, "") + (result.data or b"").decode("utf-8", "replace")
     manifest = Manifest(
         tool=f"supportable {version('supportable')}",
         system="linux",
         host=host,
         node=own_name(texts, host),
         when=stamp,
-        items=tuple(one.entry for one in found),
+        items=tuple(result.entry for result in found),
     )
-    members = [(one.entry.name, one.data) for one in found if one.data is not None]
+    members = [(result.entry.name, result.data) for result in found if result.data is not None]
     save_bundle(place, [(MANIFEST, written(manifest).encode()), *members], host, when)
-    return Collection(manifest, place, any(one.cluster and one.data is not None for one in found))
+    return Collection(manifest, place, any(result.cluster and result.data is not None for result in found))
 
 
 def asked(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:

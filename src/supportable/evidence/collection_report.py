@@ -19,7 +19,7 @@ _TO_DO = {
 def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: int) -> str:
     """Return what was collected as text."""
     kept = manifest.kept
-    size, redacted = sum(one.size for one in kept), sum(one.redacted for one in kept)
+    size, redacted = sum(entry.size for entry in kept), sum(entry.redacted for entry in kept)
     known = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
     lines = [
         *filled(f"Collected on {printable(manifest.host)}{printable(known)} at {manifest.when}: {printable(place)}", width, 0, 2),
@@ -28,11 +28,11 @@ def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: 
     lines += _lacking(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
     if unasked := manifest.ended("not-asked"):
         lines += ["", "Database queries skipped"]
-        lines += [line for one in unasked for line in filled(one.reason, width, 2, 4)]
+        lines += [line for entry in unasked for line in filled(entry.reason, width, 2, 4)]
     absent = manifest.ended("not-here")
     if absent:
-        told = ", ".join(dict.fromkeys(one.how.replace("`", "") for one in absent))
-        lines += ["", "Not found on this machine", *filled(printable(told), width, 2, 4)]
+        commands = ", ".join(dict.fromkeys(entry.how.replace("`", "") for entry in absent))
+        lines += ["", "Not found on this machine", *filled(printable(commands), width, 2, 4)]
     lines += ["", "Next steps"]
     if not cluster:
         lines += filled("No known cluster service was found. Check that this machine is a cluster node.", width, 2, 4)
@@ -49,13 +49,13 @@ def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: 
 
 def _lacking(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
     for outcome, what in _TO_DO.items():
-        found = [one for one in entries if one.outcome == outcome]
+        found = [entry for entry in entries if entry.outcome == outcome]
         if not found:
             continue
         heading = {"timed-out": "Timed out", "not-permitted": "Permission denied", "too-large": "Too large"}
         yield from ("", heading.get(outcome, "Not collected"))
-        for one in found:
-            yield from filled(f"{one.name}: {printable(one.reason)}", width, 2, 4)
+        for entry in found:
+            yield from filled(f"{entry.name}: {printable(entry.reason)}", width, 2, 4)
         yield from filled(f"hint: {what}", width, 2, 4)
 
 
@@ -76,21 +76,21 @@ def render_table(asked: Sequence[ItemToCollect], width: int) -> str:
         " commands are read-only. Passwords, keys, tokens, logins and email addresses are redacted before anything is saved."
     )
     lines = filled(about, width)
-    for one in asked:
-        lines += ["", one.name]
-        for number, way in enumerate(one.ways):
+    for item in asked:
+        lines += ["", item.name]
+        for number, way in enumerate(item.ways):
             lines += filled(f"{'otherwise: ' if number else ''}{way}", width, 4, 6)
-        limit = f" (time limit: {one.limit_s} s)" if one.name.startswith("commands/") else ""
-        lines += filled(f"purpose: {one.why}{limit}", width, 4, 6)
-        only = [*(["with `--login`"] if one.login else []), *([f"if {one.needs} was found"] if one.needs else [])]
+        limit = f" (time limit: {item.limit_s} s)" if item.name.startswith("commands/") else ""
+        lines += filled(f"purpose: {item.why}{limit}", width, 4, 6)
+        only = [*(["with `--login`"] if item.login else []), *([f"if {item.needs} was found"] if item.needs else [])]
         if only:
             lines += filled(f"only {' and '.join(only)}", width, 4, 6)
-        if one.serves:
-            lines += filled(f"fields: {', '.join(one.serves)}", width, 4, 6)
+        if item.serves:
+            lines += filled(f"fields: {', '.join(item.serves)}", width, 4, 6)
     return "\n".join(lines) + "\n"
 
 
 def render_table_json(asked: Sequence[ItemToCollect]) -> str:
     """Return the table of what is collected as JSON."""
-    rows = [one._asdict() for one in asked]
+    rows = [item._asdict() for item in asked]
     return json.dumps({"schema": "supportable/collected-items/1", "items": rows}, indent=2, ensure_ascii=False) + "\n"

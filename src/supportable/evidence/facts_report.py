@@ -44,14 +44,14 @@ def render(
             for item in found.items:
                 fact = item.fact(name)
                 if isinstance(fact, Unknown) and fact.sources:
-                    told = f"{printable(item.name)}: {printable(fact.reason)}"
-                    lines += filled(told, width, 4, 6)
+                    text = f"{printable(item.name)}: {printable(fact.reason)}"
+                    lines += filled(text, width, 4, 6)
     for file, reader in read:
         lines += ["", "Files read"] if file == read[0][0] else []
         lines.append(f"  {printable(file)} ({reader}{', no facts' if file in silent else ''})")
-    for one in unread:
-        lines += ["", "Files not read"] if one is unread[0] else []
-        lines += filled(f"{printable(one.file)}: {printable(one.reason)}", width, 2, 4)
+    for skipped in unread:
+        lines += ["", "Files not read"] if skipped is unread[0] else []
+        lines += filled(f"{printable(skipped.file)}: {printable(skipped.reason)}", width, 2, 4)
     for observation in deployment.unattributed:
         lines += ["", "Facts that could not be assigned to a node"] if observation is deployment.unattributed[0] else []
         lines += filled(f"{observation.field} in {printable(str(observation.source))}", width, 2, 4)
@@ -91,8 +91,8 @@ def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unrea
             for name, found in deployment.listings.items()
         },
         "read": [{"file": file, "reader": reader} for file, reader in read],
-        "unread": [{"file": one.file, "reason": one.reason} for one in unread],
-        "unattributed": [{"field": one.field, "source": str(one.source)} for one in deployment.unattributed],
+        "unread": [{"file": skipped.file, "reason": skipped.reason} for skipped in unread],
+        "unattributed": [{"field": observation.field, "source": str(observation.source)} for observation in deployment.unattributed],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 

@@ -59,15 +59,15 @@ def render_fields_json(words: Sequence[str]) -> str:
     """Return fields as JSON."""
     fields = [
         {
-            "name": one.name,
-            "kind": one.kind,
-            "ordered": one.ordered,
-            "values": list(one.values),
-            "meaning": one.meaning,
-            "collect": one.collect,
-            "names": {value: name_of(one.name, value) for value in one.values},
+            "name": field.name,
+            "kind": field.kind,
+            "ordered": field.ordered,
+            "values": list(field.values),
+            "meaning": field.meaning,
+            "collect": field.collect,
+            "names": {value: name_of(field.name, value) for value in field.values},
         }
-        for one in fields_with(words)
+        for field in fields_with(words)
     ]
     listings = {name: kind.meaning for name, kind in LISTINGS.items()}
     return json.dumps({"schema": "supportable/fields/1", "listings": listings, "fields": fields}, indent=2, ensure_ascii=False) + "\n"

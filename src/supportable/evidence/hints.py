@@ -35,23 +35,23 @@ def settled(found: Iterable[Found]) -> list[Found]:
 
 def _decided(found: Sequence[Found]) -> list[Found]:
     hints = [hint for hint in found if type(hint) is Hint]
-    said: dict[str, set[object]] = {}
+    reported: dict[str, set[object]] = {}
     for observation in found:
         if type(observation) is Observation:
-            said.setdefault(observation.field, set()).add(observation.value)
-    stated = frozenset(said.get(PRODUCT, ()))
+            reported.setdefault(observation.field, set()).add(observation.value)
+    stated = frozenset(reported.get(PRODUCT, ()))
     applications = _applications([hint for hint in hints if hint.field == PRODUCT], stated)
     products = stated.union(*applications)
 
     def fits(hint: Hint) -> bool:
-        if hint.needs is not None and said.get(hint.needs[0]) != {hint.needs[1]}:
+        if hint.needs is not None and reported.get(hint.needs[0]) != {hint.needs[1]}:
             return False
         # With two applications, the topology of one and the release of the other would make a system that nobody runs.
         return not hint.applications or (bool(products) and products <= set(hint.applications))
 
     # A package that is part of another cluster service than the one in use says nothing of this cluster's version either.
-    overruled = {hint.source for hint in hints if hint.field == _SERVICE and said.get(_SERVICE, {hint.value}) != {hint.value}}
-    firm = {*said, *(hint.field for hint in hints if hint.rank != INSTALLED and fits(hint))}
+    overruled = {hint.source for hint in hints if hint.field == _SERVICE and reported.get(_SERVICE, {hint.value}) != {hint.value}}
+    firm = {*reported, *(hint.field for hint in hints if hint.rank != INSTALLED and fits(hint))}
 
     def decided(hint: Hint) -> Iterator[Observation]:
         if hint.field != PRODUCT:

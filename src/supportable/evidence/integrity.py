@@ -27,14 +27,14 @@ class Seals:
 
     def see(self, member: Member, found: Iterable[Found]) -> None:
         """Remember a file: its hash, where a manifest that was seen before speaks of it."""
-        self._manifests += [one for one in found if isinstance(one, Collected)]
+        self._manifests += [entry for entry in found if isinstance(entry, Collected)]
         if self._belongs(member.name):
             self._digests[member.name] = _sha256(member.data)
         else:
             self._early.add(member.name)
 
     def _belongs(self, name: str) -> bool:
-        return any(name.startswith(_inside(one)) for one in self._manifests)
+        return any(name.startswith(_inside(manifest)) for manifest in self._manifests)
 
     def settle(
         self, found: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[Unread]
@@ -46,23 +46,27 @@ class Seals:
         from supportable.evidence.readers.understood import of_a_part
 
         if any(self._belongs(name) for name in self._early):
-            again = (one for one in self._again() if isinstance(one, Member) and one.name in self._early and self._belongs(one.name))
-            self._digests |= {one.name: _sha256(one.data) for one in again}
-        told = {one.file for one in unread}
-        broken = {file: reason for one in self._manifests for file, reason in mismatches(one, self._digests).items()}
-        left = [Unread(*one) for manifest in self._manifests for one in manifest.lacking]
-        left += [Unread(file, reason) for file, reason in broken.items() if file in self._digests or file not in told]
+            again = (
+                member
+                for member in self._again()
+                if isinstance(member, Member) and member.name in self._early and self._belongs(member.name)
+            )
+            self._digests |= {member.name: _sha256(member.data) for member in again}
+        reported = {skipped.file for skipped in unread}
+        broken = {file: reason for manifest in self._manifests for file, reason in mismatches(manifest, self._digests).items()}
+        left = [Unread(*pair) for manifest in self._manifests for pair in manifest.lacking]
+        left += [Unread(file, reason) for file, reason in broken.items() if file in self._digests or file not in reported]
         # Of what was not collected there is no file, so that one which is there lacks a part.
         partial = {file for manifest in self._manifests for file, _ in manifest.lacking if file in self._digests}
         return (
             [
                 part
-                for one in found
-                if one.source.file not in broken
-                for part in (of_a_part([one]) if one.source.file in partial else [one])
+                for entry in found
+                if entry.source.file not in broken
+                for part in (of_a_part([entry]) if entry.source.file in partial else [entry])
             ],
-            [one for one in read if one[0] not in broken],
-            [one for one in unread if one.file not in broken or one.file not in self._digests] + left,
+            [pair for pair in read if pair[0] not in broken],
+            [skipped for skipped in unread if skipped.file not in broken or skipped.file not in self._digests] + left,
         )
 
 
@@ -80,7 +84,7 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
         elif digests[name] != digest:
             found[name] = f"modified after collection: its hash does not match `{file}`, so it was not read"
     for name in digests:
-        if name not in named and name.startswith(tuple(f"{inside}{one}" for one in FOLDERS)):
+        if name not in named and name.startswith(tuple(f"{inside}{folder}" for folder in FOLDERS)):
             found[name] = f"added after collection: it is not listed in `{file}`, so it was not read"
     return found
 

@@ -115,9 +115,9 @@ def _as_it_is(evidence: Evidence) -> Seen:
         inside = parts(evidence)
         if inside is not None:
             return _in_parts(evidence, inside)
-    if (bare := without_times(evidence)) is not evidence:
+    if (stripped := without_times(evidence)) is not evidence:
         # A log that a reader knows needs its times.
-        seen, with_times = _as_it_is(unwrapped(bare)), _as_one_text(evidence)
+        seen, with_times = _as_it_is(unwrapped(stripped)), _as_one_text(evidence)
         return with_times if len(with_times.found) > len(seen.found) else seen
     return _as_one_text(evidence)
 
@@ -173,13 +173,13 @@ def _in_parts(evidence: Evidence, inside: Sequence[Part]) -> Seen:
     found: list[Found] = []
     reasons: list[str] = []
     for part in inside:
-        one = Evidence(part.name, part.data)
-        reader = _reader_of(one)
+        inner = Evidence(part.name, part.data)
+        reader = _reader_of(inner)
         if reader is None or reader.name in ("deployment-file", "waiver-file"):
             continue
         known[reader.name] = None
-        seen, reason = _observe(reader, one)
-        found.extend(_moved(each, evidence.name, part.lines_before) for each in seen)
+        seen, reason = _observe(reader, inner)
+        found.extend(_moved(entry, evidence.name, part.lines_before) for entry in seen)
         if reason is not None:
             reasons.append(f"{part.shown}: {reason}")
     if not known:
@@ -193,14 +193,14 @@ def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> Seen:
     found: list[Found] = []
     reasons: list[str] = []
     lines, commands = 0, dict[str, None]()
-    for output, one, reader in _with_readers(several):
+    for output, inner, reader in _with_readers(several):
         if reader is None or reader.name in NEVER_QUOTED:
             lines += sum(1 for line in output.data.split(b"\n") if line.strip())
             commands.update({output.command: None} if output.command else {})
             continue
         known[reader.name] = None
-        seen, reason = _observe(reader, one, output.lines_before)
-        found.extend(_moved(output.placed(each), evidence.name, output.lines_before) for each in output.proven(seen))
+        seen, reason = _observe(reader, inner, output.lines_before)
+        found.extend(_moved(output.placed(entry), evidence.name, output.lines_before) for entry in output.proven(seen))
         if reason is not None:
             reasons.append(reason)
     if not known and not commands:
@@ -220,33 +220,35 @@ def _with_readers(several: Sequence[Output]) -> Iterator[tuple[Output, Evidence,
     from supportable.evidence.sessions import apart
 
     for output in several:
-        one = unwrapped(Evidence(output.name, output.data))
-        reader = _reader_of(one)
-        starts = openings(one.data, known=_takes_all(reader))
+        inner = unwrapped(Evidence(output.name, output.data))
+        reader = _reader_of(inner)
+        starts = openings(inner.data, known=_takes_all(reader))
         if not starts:
-            yield output, one, reader
+            yield output, inner, reader
             continue
-        for piece in apart(output._replace(data=one.data), starts):
-            bare = unwrapped(Evidence(piece.name, piece.data))
-            yield piece, bare, _reader_of(bare)
+        for piece in apart(output._replace(data=inner.data), starts):
+            stripped = unwrapped(Evidence(piece.name, piece.data))
+            yield piece, stripped, _reader_of(stripped)
 
 
-def _moved(one: Found, file: str, lines: int) -> Found:
+def _moved(entry: Found, file: str, lines: int) -> Found:
     """Return what was found as one of the whole file."""
-    source = one.source._replace(file=file, line=None if one.source.line is None else one.source.line + lines)
-    return one._replace(source=source)
+    source = entry.source._replace(file=file, line=None if entry.source.line is None else entry.source.line + lines)
+    return entry._replace(source=source)
 
 
 def _reader_of(evidence: Evidence) -> Reader | None:
-    return next((one for one in (open_reader(module).READER for module in likely_readers(evidence)) if one.recognises(evidence)), None)
+    return next(
+        (reader for reader in (open_reader(module).READER for module in likely_readers(evidence)) if reader.recognises(evidence)), None
+    )
 
 
 def _observe(known: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[Found], str | None]:
     """Return what the reader found, and why it stopped if it did; what it found before it stopped still counts."""
     found: list[Found] = []
     try:
-        for one in known.read(evidence):
-            found.append(one)
+        for entry in known.read(evidence):
+            found.append(entry)
     except WrittenEvidenceError:
         raise
     except EvidenceError as error:

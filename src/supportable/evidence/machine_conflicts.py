@@ -83,7 +83,9 @@ def _machines(found: Sequence[Found]) -> dict[str, str]:
             elif isinstance(entry, (Hint, Unrecognised)) and entry.item == THIS_MACHINE:
                 yield Observation(entry.field, "", entry.source, THIS_MACHINE)
 
-    said = list(observations())
-    unnamed = {entry.source for entry in said if entry.item == THIS_MACHINE}
-    named, _ = attributed(said, [entry for entry in found if type(entry) is Listed], [entry for entry in found if type(entry) is Collected])
+    entries = list(observations())
+    unnamed = {entry.source for entry in entries if entry.item == THIS_MACHINE}
+    named, _ = attributed(
+        entries, [entry for entry in found if type(entry) is Listed], [entry for entry in found if type(entry) is Collected]
+    )
     return {entry.source.file: entry.item for entry in named if entry.source in unnamed and entry.item}

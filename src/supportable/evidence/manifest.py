@@ -55,11 +55,11 @@ class Manifest(NamedTuple):
     @property
     def kept(self) -> tuple[CollectedItem, ...]:
         """The items whose file is in the bundle."""
-        return tuple(one for one in self.items if one.outcome == "collected")
+        return tuple(item for item in self.items if item.outcome == "collected")
 
     def ended(self, *outcomes: str) -> tuple[CollectedItem, ...]:
         """Return the items that ended in one of these ways."""
-        return tuple(one for one in self.items if one.outcome in outcomes)
+        return tuple(item for item in self.items if item.outcome in outcomes)
 
 
 def plain(manifest: Manifest) -> dict[str, Any]:
@@ -67,17 +67,17 @@ def plain(manifest: Manifest) -> dict[str, Any]:
     head = {"schema": SCHEMA, **{name: getattr(manifest, name) for name in ("tool", "system", "host", "node", "when")}}
     items = [
         {
-            "name": one.name,
-            "how": one.how,
-            "outcome": one.outcome,
-            "reason": one.reason,
-            "exit_code": one.exit_code,
-            "seconds": one.seconds,
-            "bytes": one.size,
-            "sha256": one.sha256,
-            "redacted": one.redacted,
+            "name": item.name,
+            "how": item.how,
+            "outcome": item.outcome,
+            "reason": item.reason,
+            "exit_code": item.exit_code,
+            "seconds": item.seconds,
+            "bytes": item.size,
+            "sha256": item.sha256,
+            "redacted": item.redacted,
         }
-        for one in manifest.items
+        for item in manifest.items
     ]
     return {**head, "items": items}
 
@@ -97,8 +97,8 @@ def parse_manifest(data: bytes) -> Manifest:
         raise ValueError(f"its schema is not `{SCHEMA}`")
     tool, system, host, node, when = (_text(tree, name) for name in ("tool", "system", "host", "node", "when"))
     listed = tree.get("items", [])
-    items = tuple(_item(one) for one in (listed if isinstance(listed, list) else [listed]))
-    names = [one.name for one in items if one.outcome == "collected"]
+    items = tuple(_item(entry) for entry in (listed if isinstance(listed, list) else [listed]))
+    names = [item.name for item in items if item.outcome == "collected"]
     if len(set(names)) < len(names):
         raise ValueError("it lists a file twice")
     return Manifest(tool=tool, system=system, host=host, node=node, when=when, items=items)
@@ -149,14 +149,16 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
     folder = file.rpartition("/")[0]
     inside = f"{folder}/" if folder else ""
     found = [
-        (f"{inside}{one.name}", f"not collected: {one.reason or one.outcome}") for one in manifest.items if one.outcome not in OUTCOMES[:2]
+        (f"{inside}{item.name}", f"not collected: {item.reason or item.outcome}")
+        for item in manifest.items
+        if item.outcome not in OUTCOMES[:2]
     ]
     found += [
-        (f"{inside}{one.name}", f"incomplete, so missing entries are treated as unknown: {one.reason}")
-        for one in manifest.kept
-        if one.reason
+        (f"{inside}{item.name}", f"incomplete, so missing entries are treated as unknown: {item.reason}")
+        for item in manifest.kept
+        if item.reason
     ]
-    absent = list(dict.fromkeys(one.how for one in manifest.ended("not-here")))
+    absent = list(dict.fromkeys(item.how for item in manifest.ended("not-here")))
     if absent:
         found.append((file, f"not found on the machine: {', '.join(absent)}"))
     return tuple(found)

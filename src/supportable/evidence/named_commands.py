@@ -19,15 +19,15 @@ def told_by(commands: Iterable[str]) -> str:
     >>> told_by(["ls"])
     ''
     """
-    told = []
+    hints = []
     for command in commands:
         words = command.split()
         for name, field in FIELDS.items():
-            named = next((one for one in re.findall("`([^`]+)`", field.collect) if _is(one.split(), words)), None)
+            named = next((quoted for quoted in re.findall("`([^`]+)`", field.collect) if _is(quoted.split(), words)), None)
             if named is not None:
-                told.append(f"`{named}` shows `{name}`")
+                hints.append(f"`{named}` shows `{name}`")
                 break
-    return f"; {', '.join(told[:3])}: add the value to a deployment file" if told else ""
+    return f"; {', '.join(hints[:3])}: add the value to a deployment file" if hints else ""
 
 
 def _is(named: list[str], typed: list[str]) -> bool:

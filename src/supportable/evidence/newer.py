@@ -18,18 +18,18 @@ def with_reading(old: Deployment, reading: Reading) -> Deployment:
     nodes = old.listing("nodes")
     keys = {item_key("nodes", name) for name in _on_another_system(old, reading)}
     if keys and nodes.items:
-        items = tuple(_without_system(one) if item_key("nodes", one.name) in keys else one for one in nodes.items)
+        items = tuple(_without_system(node) if item_key("nodes", node.name) in keys else node for node in nodes.items)
         old = old._replace(listings={**old.listings, "nodes": nodes._replace(items=items)})
     return with_newer(old, reading.deployment)
 
 
 def _on_another_system(old: Deployment, reading: Reading) -> list[str]:
     """Return the nodes of which such a system was read; for a file that names none, the new ones without a release, or else all."""
-    without = {one.name: one.fact(_RELEASE).sources for one in reading.deployment.listing("nodes").items if _RELEASE not in one.values}
+    without = {node.name: node.fact(_RELEASE).sources for node in reading.deployment.listing("nodes").items if _RELEASE not in node.values}
     names = [name for name, sources in without.items() if sources]
-    for one in reading.unrecognised:
-        if one.field == _RELEASE and (one.source,) not in without.values():
-            names += [one.item] if one.item else list(without) or [node.name for node in old.listing("nodes").items]
+    for entry in reading.unrecognised:
+        if entry.field == _RELEASE and (entry.source,) not in without.values():
+            names += [entry.item] if entry.item else list(without) or [node.name for node in old.listing("nodes").items]
     return names
 
 

@@ -33,7 +33,7 @@ _EACH_ONCE = (
     "pveversion", "clpstat",
 )  # fmt: skip
 """Outputs in which no opening stands twice: where one comes again, another output begins."""
-_ANY = tuple(one for openings in _OPENINGS.values() for one in openings)
+_ANY = tuple(opening for openings in _OPENINGS.values() for opening in openings)
 
 
 def openings(data: bytes, *, known: bool) -> list[int]:
@@ -74,6 +74,6 @@ def openings(data: bytes, *, known: bool) -> list[int]:
 def _first_node(lines: list[bytes], above: range) -> int:
     """Return where the nodes above a definition of `crm` begin; alone, the word opens nothing, for other tools have it too."""
     return next(
-        (at for at in above if lines[at].lstrip().startswith(b"node ") and not any(one in lines[at] for one in (b"{", b" link "))),
+        (at for at in above if lines[at].lstrip().startswith(b"node ") and not any(marker in lines[at] for marker in (b"{", b" link "))),
         above.stop,
     )

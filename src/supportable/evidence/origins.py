@@ -48,19 +48,19 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
     """Return how a field, or a whole listing, came about."""
     seen = list(observations)
     deployment = assemble("", seen)
-    listed = [one for one in seen if isinstance(one, Listed)]
-    found = [one for one in seen if isinstance(one, Observation)]
-    named, left = attributed(found, listed, [one for one in seen if isinstance(one, Collected)])
-    unattributed = {id(one) for one in left}
+    listed = [entry for entry in seen if isinstance(entry, Listed)]
+    found = [entry for entry in seen if isinstance(entry, Observation)]
+    named, left = attributed(found, listed, [entry for entry in seen if isinstance(entry, Collected)])
+    unattributed = {id(observation) for observation in left}
     owners = iter(named)
-    owned = [(one, next(owners).item) for one in found if id(one) not in unattributed]
+    owned = [(observation, next(owners).item) for observation in found if id(observation) not in unattributed]
     listing_name = name if name in LISTINGS else FIELDS[name].listing
-    mine = [(one, item) for one, item in owned if one.field == name]
-    stray = tuple(one for one in left if one.field == name)
+    mine = [(observation, item) for observation, item in owned if observation.field == name]
+    stray = tuple(observation for observation in left if observation.field == name)
     if listing_name is None:
         return Origins(
             field=name,
-            origins=(_origin(name, None, deployment.fact(name), tuple(one for one, _ in mine), stray),),
+            origins=(_origin(name, None, deployment.fact(name), tuple(observation for observation, _ in mine), stray),),
             listing=None,
             listed=(),
             stray=(),
@@ -68,18 +68,32 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
     listing = deployment.listing(listing_name)
     made = []
     for item in listing.items:
-        its = tuple(one for one, owner in mine if owner is not None and item_key(listing_name, owner) == item_key(listing_name, item.name))
-        fact = Known(item.name, tuple(one.source for one in its)) if name in LISTINGS else item.fact(name)
+        its = tuple(
+            observation
+            for observation, owner in mine
+            if owner is not None and item_key(listing_name, owner) == item_key(listing_name, item.name)
+        )
+        fact = Known(item.name, tuple(observation.source for observation in its)) if name in LISTINGS else item.fact(name)
         made.append(_origin(name, item.name, fact, its, stray))
     return Origins(
-        field=name, origins=tuple(made), listing=listing, listed=tuple(one for one in listed if one.listing == listing_name), stray=stray
+        field=name,
+        origins=tuple(made),
+        listing=listing,
+        listed=tuple(entry for entry in listed if entry.listing == listing_name),
+        stray=stray,
     )
 
 
-def _origin(name: str, item: str | None, fact: Fact, its: tuple[Observation, ...], stray: tuple[Observation, ...]) -> Origin:
+def _origin(name: str, item: str | None, fact: Fact, observations: tuple[Observation, ...], stray: tuple[Observation, ...]) -> Origin:
     why = None
     if isinstance(fact, Unknown):
         otherwise = "machine-not-named" if stray else "nobody-looked"
         # Where all that was said of it agrees, it contradicts another fact.
-        why = "sources-disagree" if len({one.value for one in its}) > 1 else "other-facts" if fact.sources else otherwise
-    return Origin(field=name, item=item, fact=fact, observations=its, why_unknown=why)
+        why = (
+            "sources-disagree"
+            if len({observation.value for observation in observations}) > 1
+            else "other-facts"
+            if fact.sources
+            else otherwise
+        )
+    return Origin(field=name, item=item, fact=fact, observations=observations, why_unknown=why)

@@ -21,23 +21,23 @@ _WHY = {
 }
 
 
-def render(told: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int) -> str:
+def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int) -> str:
     """Return the field in words, then each fact with all that was found about it."""
     readers = dict(read)
-    lines = filled(f"{told.field}: {_meaning(told.field)}", width, 0, 2)
-    for origin in told.origins:
-        if told.field not in LISTINGS or origin.observations:
+    lines = filled(f"{report.field}: {_meaning(report.field)}", width, 0, 2)
+    for origin in report.origins:
+        if report.field not in LISTINGS or origin.observations:
             lines += ["", *_origin(origin, readers, width)]
-    if told.listing is not None:
-        lines += ["", *_listing(told, readers, width)]
-    if told.stray:
+    if report.listing is not None:
+        lines += ["", *_listing(report, readers, width)]
+    if report.stray:
         lines += ["", *filled("Ignored, because the file could not be assigned to a node:", width, 0, 2)]
-    for one in told.stray:
-        lines += _found(one, readers, width)
-    whole = told.listing is None or told.listing.complete
-    open_ones = not whole or any(one.why_unknown for one in told.origins)
+    for observation in report.stray:
+        lines += _found(observation, readers, width)
+    whole = report.listing is None or report.listing.complete
+    open_ones = not whole or any(origin.why_unknown for origin in report.origins)
     if open_ones:
-        lines += ["", *filled(f"How to find it: {collect(told.field)}", width, 0, 2)]
+        lines += ["", *filled(f"How to find it: {collect(report.field)}", width, 0, 2)]
     if unread and open_ones:
         lines += ["", f"Files that were not read and may contain it: {len(unread)}"]
         for file in unread[:20]:
@@ -64,53 +64,53 @@ def _origin(origin: Origin, readers: dict[str, str], width: int) -> Iterator[str
         more = f": {printable(origin.fact.reason)}" if reason == "other-facts" and isinstance(origin.fact, Unknown) else ""
         yield from filled(f"{origin.field}{of}: {_WHY[reason]}{more}", width, 0, 2)
     if origin.concluded and origin.field not in LISTINGS:
-        yield from filled(f"derived from {', '.join(printable(str(one)) for one in origin.fact.sources)}", width, 4, 6)
-    for one in origin.observations:
-        yield from _found(one, readers, width)
-    if any(one.item == THIS_MACHINE for one in origin.observations):
+        yield from filled(f"derived from {', '.join(printable(str(source)) for source in origin.fact.sources)}", width, 4, 6)
+    for observation in origin.observations:
+        yield from _found(observation, readers, width)
+    if any(observation.item == THIS_MACHINE for observation in origin.observations):
         note = f"a file without a host name is assigned to the only node named in the nearest files: {printable(origin.item or '')}"
         yield from filled(note, width, 4, 6)
 
 
-def _found(one: Observation, readers: dict[str, str], width: int) -> Iterator[str]:
-    reader = readers.get(one.source.file)
+def _found(observation: Observation, readers: dict[str, str], width: int) -> Iterator[str]:
+    reader = readers.get(observation.source.file)
     by = f", read as {reader}" if reader else ", read in part"
-    yield from filled(f"`{_value(one)}` in {printable(str(one.source))}{by}", width, 4, 6)
-    if one.written is not None:
-        named = f", mapped by {printable(one.named_by)}" if one.named_by else ", mapped by its reader"
-        yield from filled(f"written as `{printable(redacted(one.written))}`{named}", width, 6, 8)
+    yield from filled(f"`{_value(observation)}` in {printable(str(observation.source))}{by}", width, 4, 6)
+    if observation.written is not None:
+        named = f", mapped by {printable(observation.named_by)}" if observation.named_by else ", mapped by its reader"
+        yield from filled(f"written as `{printable(redacted(observation.written))}`{named}", width, 6, 8)
 
 
-def _value(one: Observation) -> str:
-    if one.value is ABSENT:
+def _value(observation: Observation) -> str:
+    if observation.value is ABSENT:
         return "none"
-    return str(one.value).lower() if isinstance(one.value, bool) else printable(redacted(str(one.value)))
+    return str(observation.value).lower() if isinstance(observation.value, bool) else printable(redacted(str(observation.value)))
 
 
-def _listing(told: Origins, readers: dict[str, str], width: int) -> Iterator[str]:
-    listing = told.listing
+def _listing(report: Origins, readers: dict[str, str], width: int) -> Iterator[str]:
+    listing = report.listing
     assert listing is not None
-    name = told.field if told.field in LISTINGS else FIELDS[told.field].listing or ""
+    name = report.field if report.field in LISTINGS else FIELDS[report.field].listing or ""
     if not listing.items and not listing.sources:
         yield from filled(f"The list of {name} is unknown: the evidence mentions none.", width, 0, 2)
         return
     state = "complete" if listing.complete else f"incomplete: {printable(listing.reason)}"
     yield from filled(f"The list of {name} is {state}.", width, 0, 2)
-    for one in told.listed:
-        reader = readers.get(one.source.file, "in part")
+    for entry in report.listed:
+        reader = readers.get(entry.source.file, "in part")
         yield from filled(
-            f"{', '.join(map(printable, one.names)) or 'none'} in {printable(str(one.source))}, read as {reader}", width, 4, 6
+            f"{', '.join(map(printable, entry.names)) or 'none'} in {printable(str(entry.source))}, read as {reader}", width, 4, 6
         )
 
 
-def render_json(told: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
+def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
     """Return the same as JSON: the facts with state, value, `why_unknown` and observations, the listing, what is stray, what is unread."""
     readers = dict(read)
-    listing = told.listing
+    listing = report.listing
     document = {
         "schema": "supportable/facts-why/1",
-        "field": told.field,
-        "meaning": _meaning(told.field),
+        "field": report.field,
+        "meaning": _meaning(report.field),
         "facts": [
             {
                 "item": origin.item,
@@ -118,36 +118,43 @@ def render_json(told: Origins, read: tuple[tuple[str, str], ...], unread: tuple[
                 "value": origin.fact.value if isinstance(origin.fact, Known) else None,
                 "why_unknown": origin.why_unknown,
                 "reason": origin.fact.reason if isinstance(origin.fact, Unknown) else None,
-                "observations": [_plain(one, readers) for one in origin.observations],
+                "observations": [_plain(observation, readers) for observation in origin.observations],
                 "concluded_from": [
-                    _source(one.file, one.line, one.place, readers) for one in (origin.fact.sources if origin.concluded else ())
+                    _source(source.file, source.line, source.place, readers) for source in (origin.fact.sources if origin.concluded else ())
                 ],
             }
-            for origin in told.origins
+            for origin in report.origins
         ],
-        "listing": None if listing is None else _listed(told, readers),
-        "stray": [_plain(one, readers) for one in told.stray],
-        "collect": collect(told.field),
-        "unread": [{"file": one.file, "reason": one.reason} for one in unread],
+        "listing": None if listing is None else _listed(report, readers),
+        "stray": [_plain(observation, readers) for observation in report.stray],
+        "collect": collect(report.field),
+        "unread": [{"file": skipped.file, "reason": skipped.reason} for skipped in unread],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _listed(told: Origins, readers: dict[str, str]) -> dict[str, Any]:
-    listing = told.listing
+def _listed(report: Origins, readers: dict[str, str]) -> dict[str, Any]:
+    listing = report.listing
     assert listing is not None
-    sources = [{"names": list(one.names), **_source(one.source.file, one.source.line, one.source.place, readers)} for one in told.listed]
+    sources = [
+        {"names": list(entry.names), **_source(entry.source.file, entry.source.line, entry.source.place, readers)}
+        for entry in report.listed
+    ]
     return {"complete": listing.complete, "reason": None if listing.complete else listing.reason, "sources": sources}
 
 
-def _plain(one: Observation, readers: dict[str, str]) -> dict[str, Any]:
+def _plain(observation: Observation, readers: dict[str, str]) -> dict[str, Any]:
     return {
-        "value": None if one.value is ABSENT else redacted(one.value) if isinstance(one.value, str) else one.value,
-        "absent": one.value is ABSENT,
-        **_source(one.source.file, one.source.line, one.source.place, readers),
-        "written": None if one.written is None else redacted(one.written),
-        "named_by": one.named_by,
-        "names_its_machine": None if one.item is None else one.item != THIS_MACHINE,
+        "value": None
+        if observation.value is ABSENT
+        else redacted(observation.value)
+        if isinstance(observation.value, str)
+        else observation.value,
+        "absent": observation.value is ABSENT,
+        **_source(observation.source.file, observation.source.line, observation.source.place, readers),
+        "written": None if observation.written is None else redacted(observation.written),
+        "named_by": observation.named_by,
+        "names_its_machine": None if observation.item is None else observation.item != THIS_MACHINE,
     }
 
 

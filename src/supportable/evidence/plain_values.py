@@ -43,9 +43,9 @@ def values_from(deployment: Deployment) -> dict[str, object]:
     found: dict[str, object] = {"deployment": deployment.name}
     _put(found, "", deployment.values)
     for name, listing in deployment.listings.items():
-        items: list[dict[str, object]] = [{"name": one.name} for one in listing.items]
-        for item, one in zip(items, listing.items, strict=True):
-            _put(item, f"{name}.", one.values)
+        items: list[dict[str, object]] = [{"name": member.name} for member in listing.items]
+        for item, member in zip(items, listing.items, strict=True):
+            _put(item, f"{name}.", member.values)
         found[name] = items if listing.complete else {"partial": True, "items": items}
     return found
 
@@ -77,17 +77,17 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
     of_nodes = {field: value for field, value in known.items() if field.startswith("nodes.")}
     whole: dict[str, object] = {field: value for field, value in known.items() if field not in of_nodes}
     if of_nodes:
-        names = [one.name for one in nodes.items] or list(UNNAMED_NODES)
-        items = [{"name": one, **{field.removeprefix("nodes."): value for field, value in of_nodes.items()}} for one in names]
+        names = [node.name for node in nodes.items] or list(UNNAMED_NODES)
+        items = [{"name": node_name, **{field.removeprefix("nodes."): value for field, value in of_nodes.items()}} for node_name in names]
         whole["nodes"] = {"partial": True, "items": items}
     try:
         found = _said(whole)
     except DeploymentFileError as error:
         # What was said once of all nodes is one mistake, and its field stands in the message.
-        raise DeploymentFileError(dict.fromkeys(one._replace(place=None) for one in error.problems)) from None
-    facts, owned = dict(deployment.facts), {item_key("nodes", one.name): one for one in nodes.items}
-    for item, said in _by_item(found):
-        made: dict[str, Fact] = {field: fact_of(many) for field, many in said.items()}
+        raise DeploymentFileError(dict.fromkeys(problem._replace(place=None) for problem in error.problems)) from None
+    facts, owned = dict(deployment.facts), {item_key("nodes", node.name): node for node in nodes.items}
+    for item, by_field in _by_item(found):
+        made: dict[str, Fact] = {field: fact_of(many) for field, many in by_field.items()}
         if item is None:
             facts |= made
             continue
@@ -97,10 +97,10 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
     listings = dict(deployment.listings)
     if owned:
         listings["nodes"] = nodes._replace(items=tuple(owned.values()))
-    for one in found:
-        if isinstance(one, Listed) and one.listing != "nodes" and not one.names:
-            listings[one.listing] = Listing((), True, "", (one.source,))
-    words = tuple(one for one in found if isinstance(one, Words))
+    for entry in found:
+        if isinstance(entry, Listed) and entry.listing != "nodes" and not entry.names:
+            listings[entry.listing] = Listing((), True, "", (entry.source,))
+    words = tuple(entry for entry in found if isinstance(entry, Words))
     return derive(deployment_of(deployment.name, facts, listings, deployment.unattributed))._replace(words=deployment.words + words)
 
 
@@ -118,9 +118,9 @@ def _counted(nodes: Listing, count: Value | None) -> Listing:
 
 def _by_item(found: Sequence[Said]) -> Iterator[tuple[str | None, dict[str, list[Observation]]]]:
     by_item: dict[str | None, dict[str, list[Observation]]] = {}
-    for one in found:
-        if isinstance(one, Observation) and one.field in FIELDS:
-            by_item.setdefault(one.item, {}).setdefault(one.field, []).append(one)
+    for entry in found:
+        if isinstance(entry, Observation) and entry.field in FIELDS:
+            by_item.setdefault(entry.item, {}).setdefault(entry.field, []).append(entry)
     yield from by_item.items()
 
 
@@ -133,15 +133,15 @@ def _said(values: Mapping[str, object]) -> list[Said]:
     found = list(open_reader("deployment_file").observe(tree, problems)) if not problems else []
     if problems:
         raise DeploymentFileError(problems)
-    return [one._replace(source=Source(ASKED, None, _shown(one))) for one in found]
+    return [entry._replace(source=Source(ASKED, None, _shown(entry))) for entry in found]
 
 
-def _shown(one: Said) -> str:
-    if isinstance(one, Observation):
-        value = "none" if one.value is ABSENT else str(one.value)
-        written = one.written or (value.lower() if isinstance(one.value, bool) else value)
-        return written if one.field in LISTINGS else f"{one.source.place}: {written}"
-    return one.words if isinstance(one, Words) else one.listing
+def _shown(said: Said) -> str:
+    if isinstance(said, Observation):
+        value = "none" if said.value is ABSENT else str(said.value)
+        written = said.written or (value.lower() if isinstance(said.value, bool) else value)
+        return written if said.field in LISTINGS else f"{said.source.place}: {written}"
+    return said.words if isinstance(said, Words) else said.listing
 
 
 def _node(value: object, pointer: str, problems: list[Problem]) -> Node | None:
@@ -150,13 +150,13 @@ def _node(value: object, pointer: str, problems: list[Problem]) -> Node | None:
     if value is None:
         return None
     if isinstance(value, Mapping):
-        below = ((str(key), _node(one, f"{pointer}/{_escaped(str(key))}", problems)) for key, one in value.items())
-        return Table([(Scalar(key, Place(f"{pointer}/{_escaped(key)}")), one) for key, one in below if one is not None], place)
+        below = ((str(key), _node(child, f"{pointer}/{_escaped(str(key))}", problems)) for key, child in value.items())
+        return Table([(Scalar(key, Place(f"{pointer}/{_escaped(key)}")), child) for key, child in below if child is not None], place)
     if isinstance(value, bool | int | str):
         return Scalar(str(value).lower() if isinstance(value, bool) else str(value), place)
     if isinstance(value, Sequence) and not isinstance(value, bytes | bytearray):
-        each = (_node(one, f"{pointer}/{number}", problems) for number, one in enumerate(value))
-        return Items([one for one in each if one is not None], place)
+        children = (_node(child, f"{pointer}/{number}", problems) for number, child in enumerate(value))
+        return Items([child for child in children if child is not None], place)
     hint = "write it as a string: `9.10` and `9.1` are the same number" if isinstance(value, float) else "use a string, integer or Boolean"
     problems.append(Problem(f"values of type `{type(value).__name__}` are not allowed", place, hint))
     return None

@@ -124,10 +124,10 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
         read += [(entry.file, "os-release") for entry in unread if entry.file in explained]
         unread = [entry for entry in unread if entry.file not in explained]
     # By type, since it takes long to find that something is no instance.
-    waivers = tuple([one for one in everything if type(one) is Waiver])
-    unrecognised = tuple([one for one in everything if type(one) is Unrecognised])
-    observations = tuple([one for one in everything if isinstance(one, _OBSERVED)])
-    telling = {one.source.file for one in observations + waivers}
+    waivers = tuple([entry for entry in everything if type(entry) is Waiver])
+    unrecognised = tuple([entry for entry in everything if type(entry) is Unrecognised])
+    observations = tuple([entry for entry in everything if isinstance(entry, _OBSERVED)])
+    telling = {entry.source.file for entry in observations + waivers}
     silent = tuple(file for file, _ in read if file not in telling)
     return Gathered(
         name=name or otherwise,

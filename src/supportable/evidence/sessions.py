@@ -69,11 +69,11 @@ class Output(NamedTuple):
         """Yield what follows from this output: where it shows a part, no list is whole, nothing is counted and nothing is absent."""
         return of_a_part(found) if _SHOWS_A_PART.search(self.command) else iter(found)
 
-    def placed(self, one: Found) -> Found:
+    def placed(self, entry: Found) -> Found:
         """Return what was found, as said of the machine that the prompt names."""
-        if self.machine and isinstance(one, (Observation, Unrecognised, Hint)) and one.item == THIS_MACHINE:
-            return one._replace(item=self.machine)
-        return one
+        if self.machine and isinstance(entry, (Observation, Unrecognised, Hint)) and entry.item == THIS_MACHINE:
+            return entry._replace(item=self.machine)
+        return entry
 
 
 def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None:
@@ -99,10 +99,10 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
         counted = start
         fenced = fenced != bool(mark["fence"] or mark["tag"])
         margin = b"" if fenced else mark["margin"] or b""
-        told = (mark["command"] or mark["bare"] or mark["cmdlet"] or b"").decode("utf-8", "replace").strip().removeprefix("sudo ")
+        typed = (mark["command"] or mark["bare"] or mark["cmdlet"] or b"").decode("utf-8", "replace").strip().removeprefix("sudo ")
         host = (mark["a"] or mark["b"] or mark["c"] or mark["d"] or mark["e"] or b"").decode("utf-8", "replace")
-        elsewhere = _ELSEWHERE.fullmatch(told)
-        command, machine = (elsewhere[2], machine_name(elsewhere[1])) if elsewhere is not None else (told, machine_name(host))
+        elsewhere = _ELSEWHERE.fullmatch(typed)
+        command, machine = (elsewhere[2], machine_name(elsewhere[1])) if elsewhere is not None else (typed, machine_name(host))
     return tuple(found)
 
 

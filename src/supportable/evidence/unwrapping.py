@@ -185,13 +185,13 @@ def _without_numbers(data: bytes) -> bytes:
     """Take off the numbers of lines, where each line that is not empty has one and they go on by one."""
     lines = data.split(b"\n")
     found = [_NUMBER.match(line) for line in lines]
-    numbers = [int(one[1]) - at for at, one in enumerate(found) if one is not None]
+    numbers = [int(match[1]) - at for at, match in enumerate(found) if match is not None]
     # One or two numbers may be values, unless they stand as `cat -n` and `nl` put them.
     if len(numbers) < 3 and re.match(rb" {2,8}1(?:\t|  )\s{0,80}\S", data) is None:
         return data
-    if len(set(numbers)) != 1 or any(one is None and line.strip() for one, line in zip(found, lines, strict=True)):
+    if len(set(numbers)) != 1 or any(match is None and line.strip() for match, line in zip(found, lines, strict=True)):
         return data
-    return b"\n".join(line[one.end() :] if one is not None else line for one, line in zip(found, lines, strict=True))
+    return b"\n".join(line[match.end() :] if match is not None else line for match, line in zip(found, lines, strict=True))
 
 
 def _without_indentation(data: bytes) -> bytes:

@@ -21,8 +21,10 @@ def why(name: str, paths: Sequence[Path | str], form: str, width: int) -> str:
         hint = f"did you mean `{near}`? All fields: `supportable facts --fields`" if near else "all fields: `supportable facts --fields`"
         raise UsageError(f"unknown field `{name}`", None, hint)
     found = gather(paths) if paths else Gathered(name="", observations=(), read=(), unread=())
-    told = origins(name, found.observations + found.unrecognised)
-    return report.render(told, found.read, found.unread, width) if form == "text" else report.render_json(told, found.read, found.unread)
+    result = origins(name, found.observations + found.unrecognised)
+    return (
+        report.render(result, found.read, found.unread, width) if form == "text" else report.render_json(result, found.read, found.unread)
+    )
 
 
 def facts_text(paths: Sequence[Path | str], form: str, width: int) -> str:

@@ -39,8 +39,8 @@ def read_in_words(read: tuple[tuple[str, str], ...], silent: tuple[str, ...] = (
     if len(read) <= 4:
         return ", ".join(f"{printable(file)} ({reader}{', no facts' if file in silent else ''})" for file, reader in read)
     readers = [reader for _, reader in read]
-    told = f"{len(read)} files: " + ", ".join(f"{readers.count(one)} by {one}" for one in dict.fromkeys(readers))
+    text = f"{len(read)} files: " + ", ".join(f"{readers.count(name)} by {name}" for name in dict.fromkeys(readers))
     if silent:
-        told += f"; no facts in {counted(len(silent), 'file')}: {', '.join(map(printable, silent[:_SILENT_MAX]))}"
-        told += f" and {len(silent) - _SILENT_MAX} more" if len(silent) > _SILENT_MAX else ""
-    return told
+        text += f"; no facts in {counted(len(silent), 'file')}: {', '.join(map(printable, silent[:_SILENT_MAX]))}"
+        text += f" and {len(silent) - _SILENT_MAX} more" if len(silent) > _SILENT_MAX else ""
+    return text

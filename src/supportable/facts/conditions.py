@@ -226,16 +226,16 @@ def shared(condition: Condition, known: dict[Condition, Condition]) -> Condition
 
 def conjuncts(condition: Condition) -> list[Condition]:
     """Return the parts that all must hold, down through every `all`."""
-    return [one for part in condition.parts for one in conjuncts(part)] if isinstance(condition, All) else [condition]
+    return [conjunct for part in condition.parts for conjunct in conjuncts(part)] if isinstance(condition, All) else [condition]
 
 
 def walk(condition: Condition) -> Iterator[Condition]:
     """Yield the condition and everything below it."""
     left = [condition]
     while left:
-        one = left.pop()
-        yield one
-        if isinstance(one, (All, Any)):
-            left += one.parts[::-1]
-        elif isinstance(one, (Not, Every, Some)):
-            left.append(one.part)
+        node = left.pop()
+        yield node
+        if isinstance(node, (All, Any)):
+            left += node.parts[::-1]
+        elif isinstance(node, (Not, Every, Some)):
+            left.append(node.part)

@@ -12,10 +12,10 @@ from supportable.facts.deployment import Deployment, Item
 def with_lasting_contracts(deployment: Deployment, as_of: str) -> Deployment:
     """Return the deployment without the contracts that ended before a day."""
     contracts = deployment.listing("contracts")
-    lasting = tuple(one for one in contracts.items if as_of == NO_DAY or not _ended(one, as_of))
+    lasting = tuple(contract for contract in contracts.items if as_of == NO_DAY or not _ended(contract, as_of))
     if len(lasting) == len(contracts.items):
         return deployment
-    ended = tuple(one for one in contracts.items if _ended(one, as_of))
+    ended = tuple(contract for contract in contracts.items if _ended(contract, as_of))
     return deployment._replace(listings={**deployment.listings, "contracts": contracts._replace(items=lasting, ended=ended)})
 
 

@@ -137,26 +137,26 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
     Known(value='mscs', sources=(Source(file='a.yaml', line=2, place=None),))
     """
     seen = list(observations)
-    listed = [one for one in seen if isinstance(one, Listed)]
-    collected = [one for one in seen if isinstance(one, Collected)]
+    listed = [entry for entry in seen if isinstance(entry, Listed)]
+    collected = [entry for entry in seen if isinstance(entry, Collected)]
     for bundle in collected:
         if bundle.machine and item_key("nodes", bundle.host) != item_key("nodes", bundle.machine):
-            seen = [_as_its_cluster_calls_it(one, bundle) if isinstance(one, (Observation, Unrecognised)) else one for one in seen]
-    named, unattributed = attributed([one for one in seen if isinstance(one, Observation)], listed, collected)
+            seen = [_as_its_cluster_calls_it(entry, bundle) if isinstance(entry, (Observation, Unrecognised)) else entry for entry in seen]
+    named, unattributed = attributed([entry for entry in seen if isinstance(entry, Observation)], listed, collected)
     named, listed = by_name(named, listed)
     whole: dict[str, list[Observation]] = {}
     names: dict[str, dict[str, str]] = {listing: {} for listing in LISTINGS}
     by_item: dict[tuple[str, str], dict[str, list[Observation]]] = {}
-    for one in named:
-        if one.item is None:
-            whole.setdefault(one.field, []).append(one)
+    for observation in named:
+        if observation.item is None:
+            whole.setdefault(observation.field, []).append(observation)
             continue
-        listing = one.field.partition(".")[0]
-        key = item_key(listing, one.item)
-        names[listing].setdefault(key, one.item)
+        listing = observation.field.partition(".")[0]
+        key = item_key(listing, observation.item)
+        names[listing].setdefault(key, observation.item)
         fields = by_item.setdefault((listing, key), {})
-        if one.field in FIELDS:
-            fields.setdefault(one.field, []).append(one)
+        if observation.field in FIELDS:
+            fields.setdefault(observation.field, []).append(observation)
     for one_list in listed:
         for item in one_list.names:
             names[one_list.listing].setdefault(item_key(one_list.listing, item), item)
@@ -166,13 +166,13 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
         for listing, found in names.items()
     }
     if Unrecognised in map(type, seen):
-        said = [one for one in seen if isinstance(one, (Observation, Unrecognised))]
-        _leave_unknown(owned["nodes"], attributed(said, listed, collected)[0])
+        entries = [entry for entry in seen if isinstance(entry, (Observation, Unrecognised))]
+        _leave_unknown(owned["nodes"], attributed(entries, listed, collected)[0])
     _imply(tuple(owned[THIRD_PARTY].values()), facts, tuple(owned["nodes"].values()))
     conclude(facts, tuple(owned["nodes"].values()))
     listings = {}
     for listing, found in names.items():
-        sources = [one for one in listed if one.listing == listing]
+        sources = [entry for entry in listed if entry.listing == listing]
         if not found and not sources:
             continue
         items = []
@@ -182,22 +182,22 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
             own |= {"changes.validated_by": followed} if followed is not None else {}
             items.append(Item(shown, own, values_of(own)))
         listings[listing] = _listing(listing, tuple(items), sources)
-    words = {(one.words, one.text): one for one in reversed(seen) if isinstance(one, Words)}
+    words = {(entry.words, entry.text): entry for entry in reversed(seen) if isinstance(entry, Words)}
     made = deployment_of(name, facts, listings, tuple(unattributed))
     return made._replace(words=tuple(reversed(words.values())), collected=tuple(collected))
 
 
-def _as_its_cluster_calls_it(said: _Said, bundle: Collected) -> _Said:
+def _as_its_cluster_calls_it(entries: _Said, bundle: Collected) -> _Said:
     """Return what a file of a bundle says of the bundle's own host as said of its node, so that the machine does not count twice."""
-    own = said.item and said.field.startswith("nodes") and item_key("nodes", said.item) == item_key("nodes", bundle.host)
-    return cast("_Said", said._replace(item=bundle.machine)) if own and bundle.folder in _folders(said.source.file) else said
+    own = entries.item and entries.field.startswith("nodes") and item_key("nodes", entries.item) == item_key("nodes", bundle.host)
+    return cast("_Said", entries._replace(item=bundle.machine)) if own and bundle.folder in _folders(entries.source.file) else entries
 
 
-def _leave_unknown(nodes: Mapping[str, dict[str, Fact]], said: Iterable[Observation | Unrecognised]) -> None:
+def _leave_unknown(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Observation | Unrecognised]) -> None:
     """Give what was not recognised to its node; it makes no node, and gives way to a value: somebody may say what a system counts as."""
-    for one in said:
-        if isinstance(one, Unrecognised) and (own := nodes.get(item_key("nodes", one.item))) is not None:
-            own.setdefault(one.field, Unknown(redacted(one.reason), (one.source,)))
+    for entry in entries:
+        if isinstance(entry, Unrecognised) and (own := nodes.get(item_key("nodes", entry.item))) is not None:
+            own.setdefault(entry.field, Unknown(redacted(entry.reason), (entry.source,)))
 
 
 def _imply(components: Sequence[Mapping[str, Fact]], whole: dict[str, Fact], nodes: Sequence[dict[str, Fact]]) -> bool:
@@ -243,15 +243,15 @@ def item_key(listing: str, name: str) -> str:
 
 
 def _listing(listing: str, items: tuple[Item, ...], sources: list[Listed]) -> Listing:
-    where = tuple(dict.fromkeys(one.source for one in sources))
+    where = tuple(dict.fromkeys(entry.source for entry in sources))
     if not sources:
         return Listing(items)
-    keys = [frozenset(item_key(listing, name) for name in one.names) for one in sources]
+    keys = [frozenset(item_key(listing, name) for name in entry.names) for entry in sources]
     if len(set(keys)) > 1:
         return Listing(
             items=items,
             complete=False,
-            reason=f"{DISAGREE} on the list: " + " and ".join(str(one.source) for one in sources),
+            reason=f"{DISAGREE} on the list: " + " and ".join(str(entry.source) for entry in sources),
             sources=where,
         )
     stray = [item.name for item in items if item_key(listing, item.name) not in keys[0]]
@@ -269,17 +269,17 @@ def fact_of(observations: Sequence[Observation]) -> Fact:
         value, source = observations[0].value, observations[0].source
         return Absent((source,)) if value is ABSENT else Known(_redacted(name, value), (source,))
     if FIELDS[name].defaulted:
-        observations = [one for one in observations if one.value is not ABSENT] or observations
+        observations = [observation for observation in observations if observation.value is not ABSENT] or observations
     if FIELDS[name].built_on:
         below = {base for product, base in FIELDS[name].built_on for observation in observations if observation.value == product}
-        observations = [one for one in observations if one.value not in below]
+        observations = [observation for observation in observations if observation.value not in below]
     groups: dict[object, list[Observation]] = {}
-    for one in observations:
-        groups.setdefault(_comparable(name, one.value), []).append(one)
-    sources = tuple(dict.fromkeys(one.source for one in observations))
+    for observation in observations:
+        groups.setdefault(_comparable(name, observation.value), []).append(observation)
+    sources = tuple(dict.fromkeys(observation.source for observation in observations))
     if len(groups) > 1:
-        told = "; ".join(f"`{_shown(name, many[0].value)}` in {many[0].source}" for many in groups.values())
-        return Unknown(f"{DISAGREE}: {told}", sources)
+        details = "; ".join(f"`{_shown(name, many[0].value)}` in {many[0].source}" for many in groups.values())
+        return Unknown(f"{DISAGREE}: {details}", sources)
     value = observations[0].value
     return Absent(sources) if value is ABSENT else Known(_redacted(name, value), sources)
 
@@ -324,15 +324,17 @@ def attributed(observations: list[_Said], listed: list[Listed], collected: Seque
 
     Return those that belong to a machine, in their order, and the rest as they were found.
     """
-    if all(one.item != THIS_MACHINE for one in observations):
+    if all(observation.item != THIS_MACHINE for observation in observations):
         return observations, []
-    everywhere = {item_key("nodes", name): name for one in listed if one.listing == "nodes" for name in one.names}
+    everywhere = {item_key("nodes", name): name for entry in listed if entry.listing == "nodes" for name in entry.names}
     near: dict[str, dict[str, str]] = {}
-    for one in observations:
-        if one.item and one.field.startswith("nodes"):
-            for folder in _folders(one.source.file):
-                near.setdefault(folder, {}).setdefault(item_key("nodes", one.item), one.item)
-    for folder in dict.fromkeys(folder for one in observations if one.item == THIS_MACHINE for folder in _folders(one.source.file)[1:]):
+    for observation in observations:
+        if observation.item and observation.field.startswith("nodes"):
+            for folder in _folders(observation.source.file):
+                near.setdefault(folder, {}).setdefault(item_key("nodes", observation.item), observation.item)
+    for folder in dict.fromkeys(
+        folder for observation in observations if observation.item == THIS_MACHINE for folder in _folders(observation.source.file)[1:]
+    ):
         key = item_key("nodes", folder.rpartition("/")[2])
         if key in everywhere:
             near.setdefault(folder, {key: everywhere[key]})
@@ -341,16 +343,16 @@ def attributed(observations: list[_Said], listed: list[Listed], collected: Seque
         if claim.machine != THIS_MACHINE:
             made.setdefault(claim.folder, {}).setdefault(item_key("nodes", claim.machine), claim.machine)
     named, left = [], []
-    for one in observations:
-        if one.item != THIS_MACHINE:
-            named.append(one)
+    for observation in observations:
+        if observation.item != THIS_MACHINE:
+            named.append(observation)
             continue
-        folders = _folders(one.source.file)
+        folders = _folders(observation.source.file)
         candidates = next((names[folder] for names in (made, near) for folder in folders if folder in names), everywhere)
         if len(candidates) > 1:
-            left.append(one)
+            left.append(observation)
         else:
-            named.append(cast("_Said", one._replace(item=next(iter(candidates.values()), "(unnamed machine)"))))
+            named.append(cast("_Said", observation._replace(item=next(iter(candidates.values()), "(unnamed machine)"))))
     return named, left
 
 

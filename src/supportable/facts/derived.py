@@ -161,7 +161,7 @@ def _holds(test: Condition, field: str, facts: Mapping[str, Fact]) -> bool:
 def follows(field: str, fact: Fact) -> bool:
     """Return whether a fact was not observed but added by a rule."""
     reasons = (IS_LISTED, *(rule.why for rule in rules() if rule.field == field))
-    return bool(fact.sources) and all((one.place or "").endswith(reasons) for one in fact.sources)
+    return bool(fact.sources) and all((source.place or "").endswith(reasons) for source in fact.sources)
 
 
 def _because(source: Source, why: str) -> Source:
@@ -171,10 +171,10 @@ def _because(source: Source, why: str) -> Source:
 def _clash(own: Facts, clash: Clash) -> bool:
     if not all(_holds(test, test.field, own) for test in clash):
         return False
-    told = "; ".join(_told(test.field, own[test.field]) for test in clash)
+    details = "; ".join(_told(test.field, own[test.field]) for test in clash)
     sources = tuple(dict.fromkeys(source for test in clash for source in own[test.field].sources))
     for test in clash:
-        own[test.field] = Unknown(f"{DISAGREE}: {told}", sources)
+        own[test.field] = Unknown(f"{DISAGREE}: {details}", sources)
     return True
 
 

@@ -89,10 +89,10 @@ def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nod
         implied: dict[str, Fact] = {name: Absent(sources) if v is ABSENT else Known(v, sources) for name, v in found.implies.items()}
         for owner in (whole, *nodes):
             own = {name: fact for name, fact in implied.items() if (FIELDS[name].listing is None) == (owner is whole)}
-            said = {name: owner[name] for name in own if name in owner and (owner[name].sources or not isinstance(owner[name], Unknown))}
+            stated = {name: owner[name] for name in own if name in owner and (owner[name].sources or not isinstance(owner[name], Unknown))}
             # A node that is said to be physical gets no hypervisor from the list.
-            if found.kind.single and any(fact._replace(sources=sources) != own[name] for name, fact in said.items()):
+            if found.kind.single and any(fact._replace(sources=sources) != own[name] for name, fact in stated.items()):
                 continue
-            owner.update({name: fact for name, fact in own.items() if name not in said})
-            added = added or len(said) < len(own)
+            owner.update({name: fact for name, fact in own.items() if name not in stated})
+            added = added or len(stated) < len(own)
     return added

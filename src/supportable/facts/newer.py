@@ -29,8 +29,8 @@ BELONGS_TO = {
 def with_newer(old: Deployment, new: Deployment) -> Deployment:
     """Return the old deployment with the facts of the new one; a complete new list says which items are left."""
     listings = {name: _listing(name, old.listing(name), new.listing(name)) for name in {**old.listings, **new.listings}}
-    again = {one.field for one in new.unattributed}
-    loose = (*(one for one in old.unattributed if one.field not in again), *new.unattributed)
+    again = {observation.field for observation in new.unattributed}
+    loose = (*(observation for observation in old.unattributed if observation.field not in again), *new.unattributed)
     facts = _facts(old.facts, new.facts)
     if _looked_at(new) and _looked_at(old, among=listings["nodes"]) - _looked_at(new):
         # The application's release is kept for the whole and read on one machine: it does not speak for the others.
@@ -40,15 +40,17 @@ def with_newer(old: Deployment, new: Deployment) -> Deployment:
 
 def _looked_at(deployment: Deployment, among: Listing | None = None) -> set[str]:
     """Return the nodes whose system was read from a file."""
-    left = {item_key("nodes", one.name) for one in (among or deployment.listing("nodes")).items}
-    read = (one for one in deployment.listing("nodes").items if any(each.file != ASKED for each in one.fact("nodes.os.release").sources))
-    return left & {item_key("nodes", one.name) for one in read}
+    left = {item_key("nodes", node.name) for node in (among or deployment.listing("nodes")).items}
+    read = (
+        item for item in deployment.listing("nodes").items if any(source.file != ASKED for source in item.fact("nodes.os.release").sources)
+    )
+    return left & {item_key("nodes", node.name) for node in read}
 
 
 def _both(name: str, old: Fact, new: Fact) -> Fact:
     if not isinstance(old, Known) or not isinstance(new, Known):
         return old if isinstance(old, Unknown) else new
-    return fact_of([Observation(name, one.value, (*one.sources, Source(ASKED))[0]) for one in (old, new)])
+    return fact_of([Observation(name, fact.value, (*fact.sources, Source(ASKED))[0]) for fact in (old, new)])
 
 
 def _facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
@@ -63,19 +65,19 @@ def _stated(facts: Mapping[str, Fact]) -> dict[str, Fact]:
     return {
         name: fact
         for name, fact in facts.items()
-        if (fact.sources or not isinstance(fact, Unknown)) and not any((one.place or "").endswith(reasons) for one in fact.sources)
+        if (fact.sources or not isinstance(fact, Unknown)) and not any((source.place or "").endswith(reasons) for source in fact.sources)
     }
 
 
 def _listing(name: str, old: Listing, new: Listing) -> Listing:
-    before, after = ({item_key(name, one.name): one for one in listing.items} for listing in (old, new))
+    before, after = ({item_key(name, entry.name): entry for entry in listing.items} for listing in (old, new))
     nothing, items = Item("", {}, {}), []
     for key, item in (after if new.complete else before | after).items():
         facts = _facts(before.get(key, nothing).facts, after.get(key, nothing).facts)
         items.append(Item(item.name, facts, values_of(facts)))
     if new.complete or new.sources:
         return new._replace(items=tuple(items))
-    stray = [one.name for key, one in after.items() if key not in before]
+    stray = [entry.name for key, entry in after.items() if key not in before]
     if old.complete and stray:
         return old._replace(items=tuple(items), complete=False, reason=f"`{stray[0]}` was found but is not in the earlier list")
     return old._replace(items=tuple(items))

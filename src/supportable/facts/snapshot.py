@@ -23,8 +23,8 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         "facts": _facts(deployment.facts),
         "listings": {name: _listing(listing) for name, listing in sorted(deployment.listings.items())},
         "unattributed": [
-            {"field": one.field, "value": _value(one.value), "source": list(one.source), "item": one.item}
-            for one in deployment.unattributed
+            {"field": observation.field, "value": _value(observation.value), "source": list(observation.source), "item": observation.item}
+            for observation in deployment.unattributed
         ],
     }
 
@@ -33,10 +33,10 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
     """Return the deployment that `plain_of` made these values of; raise `ValueError` for another form."""
     if plain.get("form") != FORM:
         raise ValueError(f"`{plain.get('form')}` is not a deployment format that this version can read")
-    listings = {name: _listing_from(one) for name, one in plain["listings"].items()}
+    listings = {name: _listing_from(entry) for name, entry in plain["listings"].items()}
     loose = tuple(
-        Observation(field=one["field"], value=_value_from(one["value"]), source=Source(*one["source"]), item=one["item"])
-        for one in plain["unattributed"]
+        Observation(field=entry["field"], value=_value_from(entry["value"]), source=Source(*entry["source"]), item=entry["item"])
+        for entry in plain["unattributed"]
     )
     return deployment_of(plain["name"], _facts_from(plain["facts"]), listings, loose)
 
@@ -74,16 +74,18 @@ def _value_from(plain: Any) -> Any:
 
 
 def _facts_from(plain: Mapping[str, Any]) -> dict[str, Fact]:
-    return {name: _fact_from(one) for name, one in plain.items()}
+    return {name: _fact_from(entry) for name, entry in plain.items()}
 
 
 def _fact_from(plain: Mapping[str, Any]) -> Fact:
-    sources = tuple(Source(*one) for one in plain["sources"])
+    sources = tuple(Source(*source) for source in plain["sources"])
     if "known" in plain:
         return Known(plain["known"], sources)
     return Absent(sources) if "absent" in plain else Unknown(plain["unknown"], sources)
 
 
 def _listing_from(plain: Mapping[str, Any]) -> Listing:
-    items = tuple(Item(one["name"], facts, values_of(facts)) for one in plain["items"] for facts in [_facts_from(one["facts"])])
-    return Listing(items=items, complete=plain["complete"], reason=plain["reason"], sources=tuple(Source(*one) for one in plain["sources"]))
+    items = tuple(Item(entry["name"], facts, values_of(facts)) for entry in plain["items"] for facts in [_facts_from(entry["facts"])])
+    return Listing(
+        items=items, complete=plain["complete"], reason=plain["reason"], sources=tuple(Source(*source) for source in plain["sources"])
+    )

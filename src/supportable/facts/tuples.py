@@ -45,7 +45,7 @@ def _defined(name: str, body: dict[str, Any]) -> type:
     new = FunctionType(code, shared.__globals__, "__new__", tuple(defaults.values()))
     new.__annotations__ = body["__annotations__"]
     members = {
-        **{one: pattern[one] for one in _WITHOUT_NAMES},
+        **{member: pattern[member] for member in _WITHOUT_NAMES},
         **{field: pattern[place] for field, place in zip(fields, pattern["_fields"], strict=True)},
         "__new__": new,
         "__repr__": _repr,

@@ -75,24 +75,24 @@ def sh(script: str, file: str = "a.txt", answers: tuple[int, ...] = (0,)) -> Run
 
 def test_the_table_only_asks():
     """Every command is one that was reviewed, no file is one that holds keys, every field is in the catalogue, every name is used once."""
-    ways = [way for one in ITEMS for way in one.ways]
+    ways = [way for entry in ITEMS for way in entry.ways]
     files = [way.path for way in ways if isinstance(way, Copy)]
-    queries = [way.given or way.command[-1] for one in ITEMS if one.login for way in one.ways]
+    queries = [way.given or way.command[-1] for entry in ITEMS if entry.login for way in entry.ways]
 
-    assert {way.how for one in ITEMS if not one.login for way in one.ways if isinstance(way, Run)} == set(REVIEWED)
+    assert {way.how for entry in ITEMS if not entry.login for way in entry.ways if isinstance(way, Run)} == set(REVIEWED)
     assert {statement.split()[0].upper() for query in queries for statement in query.rstrip(";").split(";")} == {"SELECT", "SHOW"}
-    assert not [one.needs for at, one in enumerate(ITEMS) if one.needs not in ("", *(earlier.name for earlier in ITEMS[:at]))]
+    assert not [entry.needs for at, entry in enumerate(ITEMS) if entry.needs not in ("", *(earlier.name for earlier in ITEMS[:at]))]
     assert not [path for path in files for secret in SECRET_FILES if secret in path]
     assert all(re.fullmatch(r"(/[\w.*-]+)+", path) for path in files)
-    assert not [field for one in ITEMS for field in one.serves if field not in FIELDS]
-    assert all(one.why and one.ways and 0 < one.limit_s <= 60 for one in ITEMS)
-    names = [sorted({way.name for way in one.ways}) for one in ITEMS]
+    assert not [field for entry in ITEMS for field in entry.serves if field not in FIELDS]
+    assert all(entry.why and entry.ways and 0 < entry.limit_s <= 60 for entry in ITEMS)
+    names = [sorted({way.name for way in entry.ways}) for entry in ITEMS]
     assert len({name for group in names for name in group}) == sum(len(group) for group in names)
 
 
 def test_readers_know_every_value_of_the_firmware_that_is_collected():
     """What `collect` copies from the firmware, the reader of these values takes by the same name, and the other way round."""
-    copied = {Path(way.path).name for one in ITEMS for way in one.ways if isinstance(way, Copy) and "/dmi/id/" in way.path}
+    copied = {Path(way.path).name for entry in ITEMS for way in entry.ways if isinstance(way, Copy) and "/dmi/id/" in way.path}
 
     assert copied == set(FIRMWARE)
 
@@ -118,8 +118,8 @@ def test_the_first_way_that_answers_is_taken():
 def test_what_does_not_answer_says_why():
     """Missing, failed with its first words (without their secrets), forbidden, silent and too long: each by its own name."""
     entries = [
-        one.entry
-        for one in asked(
+        result.entry
+        for result in asked(
             [
                 item(Run("a.txt", ("no-such-command",)), Copy("/no/such/file")),
                 item(sh("echo 'login failed, password=geheim' >&2; echo partial; exit 7")),
@@ -132,10 +132,10 @@ def test_what_does_not_answer_says_why():
         )
     ]
 
-    assert [one.outcome for one in entries] == ["not-here", "failed", "not-permitted", "failed", "too-large", "failed", "failed"]
+    assert [entry.outcome for entry in entries] == ["not-here", "failed", "not-permitted", "failed", "too-large", "failed", "failed"]
     assert entries[0].how == "`no-such-command` or /no/such/file"
     assert "failed with exit code 7: login failed, password=[secret]" in entries[1].reason
-    assert all(one.reason for one in entries)
+    assert all(entry.reason for entry in entries)
 
 
 def test_an_answer_with_another_exit_code_is_an_answer_where_the_table_says_so():
@@ -152,7 +152,7 @@ def test_what_hangs_is_ended_with_its_children_and_the_rest_goes_on(tmp_path):
     started = time.monotonic()
     found = asked([item(hanging, sh("echo other form")), item(sh("echo next", "b.txt"))], limit_s=1)
 
-    assert [one.entry.outcome for one in found] == ["timed-out", "collected"]
+    assert [result.entry.outcome for result in found] == ["timed-out", "collected"]
     assert "reached its time limit of 1 s" in found[0].entry.reason
     assert time.monotonic() - started < 60
     child = int(mark.read_text())
@@ -169,7 +169,10 @@ def test_a_file_stands_in_for_a_command_that_failed_and_both_are_told(tmp_path):
     (tmp_path / "cib.xml").write_text("<cib/>")
     found = asked([item(Run("cib.xml", ("sh", "-c", "exit 102")), Copy("/cib.xml"))], root=tmp_path)
 
-    assert [(one.entry.name, one.entry.outcome) for one in found] == [("files/cib.xml", "collected"), ("commands/cib.xml", "failed")]
+    assert [(result.entry.name, result.entry.outcome) for result in found] == [
+        ("files/cib.xml", "collected"),
+        ("commands/cib.xml", "failed"),
+    ]
     assert found[1].entry.reason.endswith("failed with exit code 102; `/cib.xml` was collected instead")
 
 
@@ -181,7 +184,7 @@ def test_a_pattern_takes_each_file_and_a_pipe_never_blocks(tmp_path):
     os.mkfifo(tmp_path / "bonding" / "pipe")
     found = asked([item(Copy("/bonding/*")), item(Copy("/none/*"))], root=tmp_path)
 
-    assert [(one.entry.name, one.entry.outcome) for one in found] == [
+    assert [(result.entry.name, result.entry.outcome) for result in found] == [
         ("files/bonding/bond0", "collected"),
         ("files/bonding/bond1", "collected"),
         ("files/bonding/pipe", "failed"),

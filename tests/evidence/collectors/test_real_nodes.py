@@ -61,9 +61,9 @@ class Cluster:
             )
             for node, place in zip(nodes, places, strict=True)
         ]
-        for one in running:
-            told, _ = one.communicate(timeout=60)
-            assert one.returncode in (0, 10), told
+        for process in running:
+            told, _ = process.communicate(timeout=60)
+            assert process.returncode in (0, 10), told
         return places
 
 
@@ -97,9 +97,9 @@ def test_the_facts_change_as_the_cluster_does(cluster):
         assert value(reading, "cluster.have_quorum") is True
         assert value(reading, "cluster.service") == "pacemaker"
         nodes = reading.deployment.listing("nodes")
-        assert nodes.complete and {one.name for one in nodes.items} == {"node1", "node2", "node3"}
+        assert nodes.complete and {node.name for node in nodes.items} == {"node1", "node2", "node3"}
         assert reading.deployment.unattributed == ()
-        assert all(isinstance(one.fact("nodes.cluster_stack_version"), Known) for one in nodes.items)
+        assert all(isinstance(node.fact("nodes.cluster_stack_version"), Known) for node in nodes.items)
         disagree = [name for name, fact in reading.deployment.facts.items() if isinstance(fact, Unknown)]
         assert disagree == []
 
@@ -107,7 +107,7 @@ def test_the_facts_change_as_the_cluster_does(cluster):
     cluster.wait(1, r"OFFLINE: \[ node3 \]|node3: (?:OFFLINE|UNCLEAN)")
     cluster.wait(3, "partition WITHOUT quorum")
     cut = cluster.collect("cut", 1, 2, 3)
-    sides = [value(read_evidence([one]), "cluster.have_quorum") for one in cut]
+    sides = [value(read_evidence([node]), "cluster.have_quorum") for node in cut]
     together = read_evidence(cut).deployment.fact("cluster.have_quorum")
     assert sides == [True, True, False]
     assert isinstance(together, Unknown) and "cut-1.tar.gz" in together.reason and "cut-3.tar.gz" in together.reason
@@ -123,7 +123,7 @@ def test_the_facts_change_as_the_cluster_does(cluster):
     assert states(down[0]) == states(down[1]) == {"node1": "true", "node2": "true", "node3": "false"}
     assert value(reading, "cluster.have_quorum") is True
     nodes = reading.deployment.listing("nodes")
-    seen = {one.name: isinstance(one.fact("nodes.cluster_stack_version"), Known) for one in nodes.items}
+    seen = {node.name: isinstance(node.fact("nodes.cluster_stack_version"), Known) for node in nodes.items}
     assert nodes.complete and seen == {"node1": True, "node2": True, "node3": False}
 
 
@@ -131,7 +131,9 @@ def states(bundle: Path) -> dict[str, str]:
     """Which nodes the bundle's `crm_mon` shows online."""
     from supportable.evidence.bundles import Member, open_bundle
 
-    data = next(one.data for one in open_bundle(bundle) if isinstance(one, Member) and one.name.endswith("crm_mon.xml")).decode()
+    data = next(
+        member.data for member in open_bundle(bundle) if isinstance(member, Member) and member.name.endswith("crm_mon.xml")
+    ).decode()
     return dict(re.findall(r'<node name="(\w+)" id="\d+" online="(\w+)"', data))
 
 

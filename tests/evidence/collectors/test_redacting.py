@@ -95,7 +95,7 @@ def test_what_only_looks_like_a_secret_stays(text):
 def facts(data: bytes) -> object:
     """What the readers say, or where they give up."""
     evidence = Evidence("a", data)
-    known = next((one for one in (open_reader(module).READER for module in READERS) if one.recognises(evidence)), None)
+    known = next((reader for reader in (open_reader(module).READER for module in READERS) if reader.recognises(evidence)), None)
     try:
         return known and known.name, assemble("a", list(known.read(evidence)) if known else [])
     except EvidenceError as error:

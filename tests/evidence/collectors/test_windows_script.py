@@ -47,25 +47,25 @@ def parsed():
     """The nodes of the script, each with its text."""
     source = windows_script().encode()
     tree = tree_sitter.Parser(tree_sitter.Language(tree_sitter_powershell.language())).parse(source)
-    return [(one, source[one.start_byte : one.end_byte].decode()) for one in nodes(tree.root_node)]
+    return [(node, source[node.start_byte : node.end_byte].decode()) for node in nodes(tree.root_node)]
 
 
 def test_the_script_is_powershell(parsed):
     """A parser of the language finds no error and nothing missing."""
-    assert [text for one, text in parsed if one.type == "ERROR" or one.is_missing] == []
+    assert [text for node, text in parsed if node.type == "ERROR" or node.is_missing] == []
     assert len(parsed) > 1000
 
 
 def test_the_script_only_asks_and_writes_its_bundle(parsed):
     """Every command and every call of .NET is on a short list; what writes stands where it was reviewed; no text is run as code."""
-    commands = [text for one, text in parsed if one.type == "command_name"]
-    calls = {text for one, text in parsed for text in re.findall(r"\[[\w.]+\]::\w+(?=\()", text) if one.type == "invokation_expression"}
+    commands = [text for node, text in parsed if node.type == "command_name"]
+    calls = {text for node, text in parsed for text in re.findall(r"\[[\w.]+\]::\w+(?=\()", text) if node.type == "invokation_expression"}
 
-    assert {one for one in commands if not ASKS.fullmatch(one)} == set(WRITES)
+    assert {command for command in commands if not ASKS.fullmatch(command)} == set(WRITES)
     assert {name: commands.count(name) for name in WRITES} == WRITES
     assert calls == CALLS
     assert re.findall(r"(?i)invoke-expression|iex|start-process|test-cluster\b|invoke-webrequest|-credential", "\n".join(commands)) == []
-    assert [text for one, text in parsed if one.type == "command_invokation_operator"] == ["&"] * 3
+    assert [text for node, text in parsed if node.type == "command_invokation_operator"] == ["&"] * 3
     assert re.findall(r"& (\$[\w.\[\]']+)", windows_script()) == ["$VMwareTool", "$Item.Get", "$Item['Keep']"]
 
 
@@ -163,7 +163,9 @@ def test_the_readers_take_what_the_script_would_write(shared, tmp_path):
     assert node.name == "SOLO-E16A" and isinstance(node.fact("nodes.os.release"), Known)
     # The digests of the files differ, and nothing else.
     assert after._replace(deployment=after.deployment._replace(collected=before.deployment.collected)) == before
-    assert [one.reason for one in after.unread if "Get-Cluster" in one.file] == ["not collected: The cluster service is not running."]
+    assert [skipped.reason for skipped in after.unread if "Get-Cluster" in skipped.file] == [
+        "not collected: The cluster service is not running."
+    ]
 
 
 def test_the_script_needs_nothing_newer_than_windows_powershell():
@@ -188,7 +190,7 @@ def test_nothing_follows_from_what_a_list_lacks(tmp_path):
         found = read_evidence([bundle({"commands/Get-Service.xml": data}, tmp_path / f"{bool(part)}", part)])
 
         assert isinstance(found.deployment.fact("cluster.service"), service)
-        assert [one.file for one in found.unread if "access denied" in one.reason] == (
+        assert [skipped.file for skipped in found.unread if "access denied" in skipped.reason] == (
             ["a.zip/supportable-SOLO-E16A/commands/Get-Service.xml"] if part else []
         )
 

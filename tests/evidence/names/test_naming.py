@@ -45,7 +45,7 @@ def test_a_value_has_the_name_that_people_read(field, value, short, full):
     assert (name_of(field, value), full_name_of(field, value)) == (short, full)
 
 
-@pytest.mark.parametrize(("field", "value"), [one for one in VALUES if re.search(r"\d", one[1])])
+@pytest.mark.parametrize(("field", "value"), [pair for pair in VALUES if re.search(r"\d", pair[1])])
 def test_a_release_is_not_shown_by_its_identifier(field, value):
     """`windows-server-2022` and `rhel-9` are for files; a name has no hyphen before a number."""
     assert not re.search(r"[a-z]-\d", name_of(field, value))
@@ -67,7 +67,7 @@ def test_the_table_names_only_values_that_there_are():
         assert (
             value in (*known, "none")
             or (FIELDS[field].kind == "boolean" and value in ("true", "false"))
-            or (value.endswith("*") and any(one.startswith(value[:-1]) for one in known))
+            or (value.endswith("*") and any(candidate.startswith(value[:-1]) for candidate in known))
         ), (field, value)
 
 

@@ -132,7 +132,7 @@ def test_two_possible_meanings_are_a_question_with_both(text, meanings):
     """Where a text leaves two values open, no fact is made, and both are named."""
     (question,) = understand(text).questions
 
-    assert [next(iter(one.values())) for one in question.meanings] == meanings
+    assert [next(iter(meaning.values())) for meaning in question.meanings] == meanings
 
 
 def test_the_places_of_all_words_are_kept():
@@ -140,7 +140,7 @@ def test_the_places_of_all_words_are_kept():
     text = "two EX servers, Contoso Suite on RHEL 9.4"
     made = understand(text)
 
-    assert [text[one.start : one.end] for one in made.said] == ["RHEL 9.4"]
+    assert [text[mention.start : mention.end] for mention in made.said] == ["RHEL 9.4"]
     assert "Contoso Suite" in made.not_understood
 
 
@@ -221,12 +221,12 @@ def test_a_release_belongs_to_the_product_that_a_reader_sees(text, release):
 @pytest.mark.parametrize("years", [("2012", "2012 R2"), ("2016", "2019", "2022"), ("2012 R2", "2016", "2019", "2022")])
 def test_a_list_of_releases_is_one_question_with_all_of_them(years):
     """None of its members is taken for the release, and none is cut short."""
-    found = understand(", ".join(f"Windows Server {one}" for one in years[:-1]) + f" and Windows Server {years[-1]}")
+    found = understand(", ".join(f"Windows Server {year}" for year in years[:-1]) + f" and Windows Server {years[-1]}")
 
     assert (found.fields, found.left) == ({}, ())
-    assert [len({each["nodes.os.release"] for each in one.meanings}) for one in found.questions] == [len(years)]
+    assert [len({meaning["nodes.os.release"] for meaning in question.meanings}) for question in found.questions] == [len(years)]
 
 
 def test_power_is_an_architecture_only_where_it_is_not_electric():
     """Fencing by a power switch says nothing of processors."""
-    assert ["nodes.os.architecture" in understand(f"RHEL 9 {one}").fields for one in ("on Power", "power fencing")] == [True, False]
+    assert ["nodes.os.architecture" in understand(f"RHEL 9 {text}").fields for text in ("on Power", "power fencing")] == [True, False]

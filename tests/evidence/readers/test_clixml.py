@@ -62,16 +62,16 @@ def observations(data: bytes, name: str = "sample.xml") -> list[Observation]:
     evidence = Evidence(name, data)
     assert READER.recognises(evidence)
     found = list(READER.read(evidence))
-    assert not any(isinstance(one, Listed) for one in found), "one server's export never lists all nodes"
-    return [one for one in found if isinstance(one, Observation)]
+    assert not any(isinstance(entry, Listed) for entry in found), "one server's export never lists all nodes"
+    return [entry for entry in found if isinstance(entry, Observation)]
 
 
 def values(data: bytes, field: str) -> list[object]:
-    return [one.value for one in observations(data) if one.field == field]
+    return [observation.value for observation in observations(data) if observation.field == field]
 
 
 def facts(data: bytes) -> dict[str, object]:
-    return {one.field: one.value for one in observations(data)}
+    return {observation.field: observation.value for observation in observations(data)}
 
 
 def server(version: str = "Version 15.1 (Build 2375.7)", *more: str, name: str = "EXN1") -> str:
@@ -117,7 +117,7 @@ def test_an_export_of_several_servers_gives_no_node_facts():
     """An organisation's servers are not the nodes of one cluster, so only the workload is read from such an export."""
     data = export(server(more := "Version 15.1 (Build 2507.6)", enum("ServerRole", "Mailbox")), server(more, name="EXN2"))
 
-    assert {one.item for one in observations(data)} == {None}
+    assert {observation.item for observation in observations(data)} == {None}
 
 
 def test_a_server_in_no_availability_group_is_known_to_be_in_none():
@@ -129,7 +129,7 @@ def test_a_server_in_no_availability_group_is_known_to_be_in_none():
 
 def test_a_running_cluster_service_is_the_cluster_service():
     """The observation stands at the line of the status and names the service."""
-    found = [one for one in observations(export(service("ClusSvc"))) if one.field == "cluster.service"]
+    found = [observation for observation in observations(export(service("ClusSvc"))) if observation.field == "cluster.service"]
 
     assert found == [Observation("cluster.service", "mscs", Source("sample.xml", 2, "Get-Service ClusSvc.Status"))]
 
@@ -172,8 +172,8 @@ def test_two_cluster_services_that_run_are_both_reported():
 
 def test_a_list_collected_from_elsewhere_belongs_to_the_machine_it_names():
     """MachineName `.` is the machine of the collection; any other name is the machine asked."""
-    assert [one.item for one in observations(export(service("ClusSvc")))] == [THIS_MACHINE, None]
-    assert [one.item for one in observations(export(service("ClusSvc", machine="EXN2")))] == ["EXN2", None]
+    assert [observation.item for observation in observations(export(service("ClusSvc")))] == [THIS_MACHINE, None]
+    assert [observation.item for observation in observations(export(service("ClusSvc", machine="EXN2")))] == ["EXN2", None]
 
 
 def test_only_the_feature_itself_says_whether_it_is_installed():
@@ -201,8 +201,8 @@ def test_windows_names_its_release_edition_and_service_pack():
     )
     found = observations(windows("Microsoft Windows Server 2008 R2 Enterprise ", 7601, *more))
 
-    assert {one.item for one in found} == {"EXN1"}
-    assert {one.field.removeprefix("nodes.os."): one.value for one in found} == {
+    assert {entry.item for entry in found} == {"EXN1"}
+    assert {observation.field.removeprefix("nodes.os."): observation.value for observation in found} == {
         "release": "windows-server-2008-r2",
         "edition": "enterprise",
         "service_pack": 1,
@@ -447,16 +447,16 @@ def test_damage_raises_nothing_but_unreadable_evidence(data: st.DataObject):
         found = list(READER.read(evidence))
     except UnreadableEvidence:
         return
-    assert all(fits(one) for one in found)
+    assert all(fits(entry) for entry in found)
 
 
-def fits(one: Observation | Listed) -> bool:
-    if not isinstance(one, Observation):
+def fits(observation: Observation | Listed) -> bool:
+    if not isinstance(observation, Observation):
         return False
-    if one.field.startswith("nodes.") != (one.item is not None):
+    if observation.field.startswith("nodes.") != (observation.item is not None):
         return False
-    return one.value is ABSENT or one.value == FIELDS[one.field].parse(
-        str(one.value).lower() if isinstance(one.value, bool) else str(one.value)
+    return observation.value is ABSENT or observation.value == FIELDS[observation.field].parse(
+        str(observation.value).lower() if isinstance(observation.value, bool) else str(observation.value)
     )
 
 
@@ -571,7 +571,7 @@ def test_real_exports_say_what_they_said_when_they_were_read_by_eye(name: str):
     found = observations((EVIDENCE / name).read_bytes(), name)
 
     assert facts((EVIDENCE / name).read_bytes()) == GOLDEN[name]
-    assert {(one.field, one.value) for one in found} == set(GOLDEN[name].items())
+    assert {(observation.field, observation.value) for observation in found} == set(GOLDEN[name].items())
 
 
 @real
@@ -581,17 +581,17 @@ def test_every_real_export_is_read_and_cites_lines_that_exist():
     assert len(exports) > 20
     for path in exports:
         data = path.read_bytes()
-        for one in observations(data, path.name):
-            assert one.source.line is not None
-            assert 0 < one.source.line <= data.count(b"\n") + 1
-            assert fits(one)
+        for observation in observations(data, path.name):
+            assert observation.source.line is not None
+            assert 0 < observation.source.line <= data.count(b"\n") + 1
+            assert fits(observation)
 
 
 @real
 def test_a_real_observation_can_be_looked_up():
     """The cited line of the real Health Checker result holds the value that was observed."""
     path = EVIDENCE / "healthchecker-output" / "E16_CU18.xml"
-    (role,) = [one for one in observations(path.read_bytes(), "E16_CU18.xml") if one.field == "nodes.domain_role"]
+    (role,) = [observation for observation in observations(path.read_bytes(), "E16_CU18.xml") if observation.field == "nodes.domain_role"]
 
     assert str(role.source) == "E16_CU18.xml:265 (HardwareInformation.System.DomainRole)"
     assert b'N="DomainRole">3<' in path.read_bytes().split(b"\n")[264]

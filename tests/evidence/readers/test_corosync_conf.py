@@ -50,7 +50,7 @@ def read(text: str | bytes) -> list[Observation | Listed]:
 
 
 def facts(text: str | bytes) -> dict[str, object]:
-    return {one.field if isinstance(one, Observation) else one.listing: one[1] for one in read(text)}
+    return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(text)}
 
 
 def test_what_is_written_is_read():
@@ -67,7 +67,11 @@ def test_what_is_written_is_read():
         "cluster.quorum_devices": 0,
         "nodes": ("n1", "n2"),
     }
-    (token,) = [one for one in read(SAMPLE) if isinstance(one, Observation) and one.field == "cluster.token_timeout_ms"]
+    (token,) = [
+        observation
+        for observation in read(SAMPLE)
+        if isinstance(observation, Observation) and observation.field == "cluster.token_timeout_ms"
+    ]
     assert str(token.source) == "corosync.conf:7 (totem.token)"
 
 
@@ -93,11 +97,11 @@ def test_votes_mean_nothing_without_votequorum():
 
 def test_links_are_counted_where_every_node_has_the_same_ones():
     """Two addresses a node are two links; nodes that differ leave the number unsaid."""
-    one = SAMPLE.replace("ring0_addr: 192.0.2.1", "ring0_addr: 192.0.2.1\n\t\tring1_addr: 198.51.100.1")
-    both = one.replace("ring0_addr: 192.0.2.2", "ring0_addr: 192.0.2.2\n\t\tring1_addr: 198.51.100.2")
+    changed = SAMPLE.replace("ring0_addr: 192.0.2.1", "ring0_addr: 192.0.2.1\n\t\tring1_addr: 198.51.100.1")
+    both = changed.replace("ring0_addr: 192.0.2.2", "ring0_addr: 192.0.2.2\n\t\tring1_addr: 198.51.100.2")
 
     assert facts(both)["cluster.links"] == 2
-    assert "cluster.links" not in facts(one)
+    assert "cluster.links" not in facts(changed)
 
 
 def test_an_interface_without_an_address_is_no_link():
@@ -132,7 +136,7 @@ def test_a_quorum_device_is_counted_with_its_heuristics(inside: str, heuristics:
 @pytest.mark.parametrize("change", ["\t\tname: n2\n", "n2"])
 def test_a_node_without_a_name_leaves_no_list(change: str):
     """An address is not taken for a name."""
-    assert all(isinstance(one, Observation) for one in read(SAMPLE.replace(change, "", 1)))
+    assert all(isinstance(entry, Observation) for entry in read(SAMPLE.replace(change, "", 1)))
 
 
 def test_a_value_outside_the_list_is_not_reported():

@@ -51,8 +51,11 @@ def test_a_real_quorum_status_with_a_damaged_heading_is_read_up_to_it():
     """What stands under a heading that is not known is not believed, and the file is listed with the line."""
     found = gather([EVIDENCE / "insights-core" / "pcs_quorum_status__PCS_QUORUM_STATUS_INVALID.txt"])
 
-    assert [(one.field, one.value) for one in found.observations] == [("cluster.stack", "corosync"), ("cluster.have_quorum", True)]
-    assert [one.reason for one in found.unread] == ["line 10: it has an unrecognised section, which was not read"]
+    assert [(observation.field, observation.value) for observation in found.observations] == [
+        ("cluster.stack", "corosync"),
+        ("cluster.have_quorum", True),
+    ]
+    assert [skipped.reason for skipped in found.unread] == ["line 10: it has an unrecognised section, which was not read"]
 
 
 def test_votes_flags_and_the_quorum_device_are_read():

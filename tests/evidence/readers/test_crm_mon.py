@@ -30,7 +30,7 @@ def read(data: bytes) -> list[Observation | Listed]:
 
 
 def facts(data: bytes) -> dict[str, object]:
-    return {one.field if isinstance(one, Observation) else one.listing: one[1] for one in read(data)}
+    return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(data)}
 
 
 def test_the_summary_tells_stack_version_quorum_and_options():
@@ -45,7 +45,7 @@ def test_the_summary_tells_stack_version_quorum_and_options():
         "cluster.maintenance_mode": True,
         "nodes": ("n1", "n2"),
     }
-    assert {one.source.line for one in read(output()) if isinstance(one, Observation)} == {2, 3, 4, 6}
+    assert {entry.source.line for entry in read(output()) if isinstance(entry, Observation)} == {2, 3, 4, 6}
 
 
 def test_without_a_controller_quorum_and_version_are_not_known():
@@ -68,7 +68,11 @@ def test_contradictory_spellings_are_both_reported():
     """Both names of the fencing option are observed when both are written."""
     found = read(output(more='<cluster_options stonith-enabled="true" fencing-enabled="false"/>'))
 
-    assert [one.value for one in found if isinstance(one, Observation) and one.field == "cluster.fencing_enabled"] == [True, False]
+    assert [
+        observation.value
+        for observation in found
+        if isinstance(observation, Observation) and observation.field == "cluster.fencing_enabled"
+    ] == [True, False]
 
 
 @pytest.mark.parametrize(
@@ -115,7 +119,7 @@ def test_the_old_document_is_read():
     data = (EVIDENCE / "trento-agent" / "gatherers" / "crmmon.xml").read_bytes()
 
     # It has agents of the database and of the central services.
-    assert {one[1] for one in read(data) if one[0] == "workload.product"} == {"sap-hana", "sap-netweaver", "sap-s4hana"}
+    assert {entry[1] for entry in read(data) if entry[0] == "workload.product"} == {"sap-hana", "sap-netweaver", "sap-s4hana"}
     assert {field: value for field, value in facts(data).items() if field != "workload.product"} == {
         "cluster.service": "pacemaker",
         "cluster.stack": "corosync",

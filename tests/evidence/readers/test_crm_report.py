@@ -49,7 +49,7 @@ def read(text: str | bytes) -> list[Observation | Listed]:
 
 
 def facts(text: str | bytes) -> dict[str, object]:
-    return {one.field if isinstance(one, Observation) else one.listing: one[1] for one in read(text)}
+    return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(text)}
 
 
 def test_sysinfo_tells_the_package_and_the_release_of_the_machine():
@@ -58,7 +58,7 @@ def test_sysinfo_tells_the_package_and_the_release_of_the_machine():
         "nodes.cluster_stack_version": "2.1.5+20221208.a3f44794f-150500.6.17.1",
         "nodes.os.release": "sles-15",
     }
-    assert {one.item for one in read(SYSINFO) if isinstance(one, Observation)} == {THIS_MACHINE}
+    assert {entry.item for entry in read(SYSINFO) if isinstance(entry, Observation)} == {THIS_MACHINE}
 
 
 @pytest.mark.parametrize(
@@ -85,7 +85,7 @@ def test_another_distribution_is_not_guessed(words: str):
     """A system that the field has no name for gives no value, and is reported as one that is not known."""
     found = read("#####Cluster related packages:\n#####System info:\nDistribution: " + words + "\n")
 
-    assert [type(one) for one in found] == ([] if words == "None" else [Unrecognised])
+    assert [type(entry) for entry in found] == ([] if words == "None" else [Unrecognised])
 
 
 def test_debian_packages_are_read():
@@ -106,7 +106,7 @@ def test_crm_mon_tells_stack_quorum_version_and_members():
 
 def test_remote_nodes_leave_no_list_of_members():
     """Configured nodes include remote ones, which stand in a list of their own."""
-    assert all(isinstance(one, Observation) for one in read(MONITOR.replace("OFFLINE: [ n3 ]", "RemoteOnline: [ n3 ]")))
+    assert all(isinstance(entry, Observation) for entry in read(MONITOR.replace("OFFLINE: [ n3 ]", "RemoteOnline: [ n3 ]")))
 
 
 @pytest.mark.parametrize(("text", "line"), [("#####Cluster info:\nCoro", 2), (SYSINFO.replace("Linux\n", "\0\n"), 10)])
@@ -166,6 +166,6 @@ def test_a_report_whose_nodes_differ_tells_of_each_node(tmp_path):
     (report / "15sp1-2" / "sysinfo.txt").write_text(text.replace("corosync 2.4.4-3.8 ", "corosync 2.4.4-3.9 "))
     made = read_evidence([report]).deployment
 
-    assert [one.values["nodes.os.release"] for one in made.listing("nodes").items] == ["sles-15", "sles-15"]
-    assert [one.values["nodes.corosync_version"] for one in made.listing("nodes").items] == ["2.4.4-3.8", "2.4.4-3.9"]
+    assert [item.values["nodes.os.release"] for item in made.listing("nodes").items] == ["sles-15", "sles-15"]
+    assert [item.values["nodes.corosync_version"] for item in made.listing("nodes").items] == ["2.4.4-3.8", "2.4.4-3.9"]
     assert made.unattributed == ()

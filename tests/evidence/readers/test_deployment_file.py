@@ -107,7 +107,7 @@ def test_all_mistakes_are_told_at_once():
     """Three mistakes give three problems, in the order of the file."""
     found = problems("cluster: {servise: mscs}\nworkload: {service_pack: x}\nnodes: 3")
 
-    assert [one.split(":")[1] for one in found] == ["1", "2", "3"]
+    assert [problem.split(":")[1] for problem in found] == ["1", "2", "3"]
 
 
 @settings(max_examples=150)
@@ -195,7 +195,7 @@ def test_what_was_understood_is_kept_with_its_words():
         "workload: Contoso Suite\nnodes: [{name: a, os: RHEL 9.4}, {name: b, os: RHEL 9.4}, {name: c, os: Windows Server 2016/2019}]"
     )
 
-    assert [(one.words, one.text, one.source.line) for one in made.words] == [
+    assert [(entry.words, entry.text, entry.source.line) for entry in made.words] == [
         ("Contoso Suite", "", 1),
         ("RHEL 9.4", "Red Hat Enterprise Linux 9, minor release 4", 2),
         ("Windows Server 2016/2019", "Microsoft Windows Server 2016 or Microsoft Windows Server 2019", 2),

@@ -34,7 +34,7 @@ ROLLUPS = """
     2010 SP1 RU8 14.1.438.0, 2010 SP2 RU0 14.2.247.5, 2010 SP2 RU8 14.2.390.3, 2010 SP3 RU0 14.3.123.4, 2010 SP3 RU5 14.3.181.6,
     2010 SP3 RU8 14.3.224.2, 2010 SP3 RU21 14.3.399.2, 2010 SP3 RU22 14.3.411.0, 2010 SP3 RU27 14.03.0452.000,
     2010 SP3 RU32 14.03.0513.000"""
-NAMED = [(release, *one.split()) for release, table in CUMULATIVE_UPDATES.items() for one in table.split(",")]
+NAMED = [(release, *pair.split()) for release, table in CUMULATIVE_UPDATES.items() for pair in table.split(",")]
 
 
 def build(text: str) -> ExchangeBuild:

@@ -42,28 +42,28 @@ def log(*entries: str) -> bytes:
 def observations(data: bytes) -> list[Observation]:
     evidence = Evidence("ExchangeSetup.log", data)
     assert READER.recognises(evidence)
-    found = [one for one in READER.read(evidence) if not isinstance(one, Listed)]
+    found = [entry for entry in READER.read(evidence) if not isinstance(entry, Listed)]
     assert len(found) == len(list(READER.read(evidence)))
     return found
 
 
 def facts(data: bytes) -> dict[str, object]:
-    return {one.field: one.value for one in observations(data) if one.field != "nodes"}
+    return {observation.field: observation.value for observation in observations(data) if observation.field != "nodes"}
 
 
-def fits(one: Observation) -> bool:
+def fits(observation: Observation) -> bool:
     """Whether the value is one of its field; of a machine that is only named, its name."""
-    if one.field == "nodes":
-        return one.value == one.item
-    text = str(one.value).lower() if isinstance(one.value, bool) else str(one.value)
-    return one.value == FIELDS[one.field].parse(text)
+    if observation.field == "nodes":
+        return observation.value == observation.item
+    text = str(observation.value).lower() if isinstance(observation.value, bool) else str(observation.value)
+    return observation.value == FIELDS[observation.field].parse(text)
 
 
 def test_a_domain_controller_is_seen_and_cited_by_its_line():
     """DomainRole 5 and 4 are domain controllers; the observation names machine, line and setting."""
-    found = [one for one in observations(log(*run(setting("DomainRole", "5")))) if one.field == "nodes.domain_role"]
+    found = [observation for observation in observations(log(*run(setting("DomainRole", "5")))) if observation.field == "nodes.domain_role"]
 
-    assert [(one.value, one.item, one.source.line, one.source.place) for one in found] == [
+    assert [(entry.value, entry.item, entry.source.line, entry.source.place) for entry in found] == [
         ("domain-controller", "EXN1", 7, "[Setting:DomainRole]")
     ]
 
@@ -84,7 +84,9 @@ def test_two_settings_that_contradict_each_other_are_both_reported():
     """A member server by DomainRole that is a domain controller by OSProductType is a contradiction, not a choice."""
     found = observations(log(*run(setting("DomainRole", "3"), setting("OSProductType", "2"))))
 
-    assert {"member-server", "domain-controller"} == {one.value for one in found if one.field == "nodes.domain_role"}
+    assert {"member-server", "domain-controller"} == {
+        observation.value for observation in found if observation.field == "nodes.domain_role"
+    }
 
 
 def test_the_compatibility_version_and_the_schema_master_are_not_believed():
@@ -116,7 +118,7 @@ def test_a_build_number_needs_a_server_to_become_a_release():
 def test_a_version_before_6_2_is_what_windows_is(system: str, roles: str, expected: tuple[object, ...]):
     """From 6.2 on a program may be told an older version; before, it is the machine's own, and a server's if more than tools are on it."""
     entries = run(f"[0] The following roles are installed: {roles} ")
-    found = facts(log(*(one.replace("6.2.9200.0", system) for one in entries)))
+    found = facts(log(*(entry.replace("6.2.9200.0", system) for entry in entries)))
 
     assert tuple(found.get(f"nodes.os.{name}") for name in ("build", "service_pack", "release")) == expected
 
@@ -167,8 +169,10 @@ def test_of_several_runs_the_last_word_counts():
     """Later lines describe the later state: a member server that was promoted is a domain controller."""
     found = observations(log(*run(setting("DomainRole", "3"), COMPLETED), *run(setting("DomainRole", "5"), version="15.2.1118.7")))
 
-    assert [(one.value, one.source.line) for one in found if one.field == "nodes.domain_role"] == [("domain-controller", 15)]
-    assert "nodes.workload_build" not in {one.field for one in found}
+    assert [(observation.value, observation.source.line) for observation in found if observation.field == "nodes.domain_role"] == [
+        ("domain-controller", 15)
+    ]
+    assert "nodes.workload_build" not in {observation.field for observation in found}
 
 
 def test_after_a_completed_removal_there_is_no_product():
@@ -180,7 +184,7 @@ def test_two_machines_in_one_log_stay_two():
     """Runs that name different servers never share a fact."""
     found = observations(log(*run(setting("DomainRole", "3")), *run(setting("DomainRole", "5"), server="EXN2")))
 
-    assert {one.item: one.value for one in found if one.field == "nodes.domain_role"} == {
+    assert {observation.item: observation.value for observation in found if observation.field == "nodes.domain_role"} == {
         "EXN1": "member-server",
         "EXN2": "domain-controller",
     }
@@ -190,7 +194,7 @@ def test_a_log_that_names_no_server_is_about_the_machine_it_came_from():
     """Without `Server Name=` the observation belongs to the machine that the file came from."""
     found = observations(log(*run(setting("DomainRole", "3"), server=None)))
 
-    assert {THIS_MACHINE} == {one.item for one in found if one.field.startswith("nodes.")}
+    assert {THIS_MACHINE} == {observation.item for observation in found if observation.field.startswith("nodes.")}
 
 
 @pytest.mark.parametrize(("role", "expected"), [("3", "contoso.com"), ("5", "contoso.com"), ("2", None), ("", None)])
@@ -201,7 +205,9 @@ def test_the_domain_is_told_of_a_machine_that_is_in_one(role: str, expected: str
 
 def test_the_machine_is_known_by_its_name():
     """A log of which nothing else is known of the machine still names it."""
-    assert [(one.item, one.source.line) for one in observations(log(*run())) if one.field == "nodes"] == [("EXN1", 6)]
+    assert [(observation.item, observation.source.line) for observation in observations(log(*run())) if observation.field == "nodes"] == [
+        ("EXN1", 6)
+    ]
 
 
 def test_no_user_name_is_observed():
@@ -250,7 +256,7 @@ def test_damage_raises_nothing_but_unreadable_evidence(data: st.DataObject):
         found = list(READER.read(evidence))
     except UnreadableEvidence:
         return
-    assert all(isinstance(one, Observation) and fits(one) for one in found)
+    assert all(isinstance(entry, Observation) and fits(entry) for entry in found)
 
 
 NAMES = ("nodes.domain_role", "nodes.os.release", "nodes.workload_build", "workload.release")
@@ -274,8 +280,8 @@ GOLDEN = {
 def test_real_logs_say_what_they_said_when_they_were_read_by_eye(name: str):
     """The facts of Microsoft's own sample logs, compared with the lines themselves."""
     found = observations((LOGS / name).read_bytes())
-    machines = {one.item for one in found if one.field.startswith("nodes")}
-    values = {one.field: one.value for one in found}
+    machines = {observation.item for observation in found if observation.field.startswith("nodes")}
+    values = {observation.field: observation.value for observation in found}
 
     assert GOLDEN[name] == (next(iter(machines), None), *(values.get(field) for field in NAMES))
     assert len(machines) <= 1
@@ -288,6 +294,6 @@ def test_every_real_log_is_read_and_cites_lines_that_exist():
     assert len(logs) > 10
     for path in logs:
         data = path.read_bytes()
-        for one in observations(data):
-            assert one.source.line is not None and 0 < one.source.line <= data.count(b"\n") + 1
-            assert fits(one)
+        for observation in observations(data):
+            assert observation.source.line is not None and 0 < observation.source.line <= data.count(b"\n") + 1
+            assert fits(observation)

@@ -41,7 +41,7 @@ def read(data: bytes) -> list[Observation | Listed]:
 
 
 def facts(data: bytes) -> dict[str, object]:
-    return {one.field if isinstance(one, Observation) else one.listing: one[1] for one in read(data)}
+    return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(data)}
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_every_encoding_gives_the_same_facts(encoding: str, codec: str, declared
     data = sample(encoding, "大山", codec, declared)
 
     assert facts(data) == {"cluster.service": "expresscluster", "cluster.name": "大山", "nodes": ("sv1", "sv2")}
-    assert [one.source.line for one in read(data)] == [7, 8, 11]
+    assert [entry.source.line for entry in read(data)] == [7, 8, 11]
 
 
 def test_nothing_else_is_kept():

@@ -58,6 +58,8 @@ def test_devices_for_tests_are_not_counted_in_any_form(reader: str):
 def test_a_real_cluster_that_is_shot_by_ssh_has_no_fencing_device():
     """The cluster of a real bug report with `external/ssh` alone has no device, and its source says why."""
     found = gather([EVIDENCE / "pacemaker" / "cib-2.1.9" / "novell-252693.xml"]).observations
-    (one,) = [one for one in found if isinstance(one, Observation) and one.field == "cluster.fencing_devices"]
+    (observation,) = [
+        observation for observation in found if isinstance(observation, Observation) and observation.field == "cluster.fencing_devices"
+    ]
 
-    assert (one.value, one.source.place) == (0, "primitives of class stonith, excluding 1 for testing only")
+    assert (observation.value, observation.source.place) == (0, "primitives of class stonith, excluding 1 for testing only")

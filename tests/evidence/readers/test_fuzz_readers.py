@@ -16,7 +16,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 
 ALL = [(module, name, data) for module, samples in SAMPLES.items() for name, data in samples]
 # A person wrote this one, so all its mistakes are reported at once, as another kind of error; its own tests show that.
-MADE = [one for one in ALL if one[0] not in ("deployment_file", "waiver_file")]
+MADE = [reader for reader in ALL if reader[0] not in ("deployment_file", "waiver_file")]
 PIECES = st.one_of(
     st.binary(max_size=8), st.sampled_from([b"{", b"}", b"(", b")", b'"', b"\\", b":", b"\n", b"<", b"/>", b"\0", b"\xff", b"&#0;"])
 )
@@ -34,32 +34,34 @@ def read(known: Reader, data: bytes, name: str = "dir/file") -> list[Observation
     known.recognises(evidence)
     found = []
     try:
-        for one in known.read(evidence):
-            found.append(one)
+        for entry in known.read(evidence):
+            found.append(entry)
     except UnreadableEvidence as refused:
         assert refused.place is not None
         assert refused.place.line is None or 0 < refused.place.line <= lines
-    for one in found:
-        assert one.source.file == name
-        assert one.source.line is not None
-        assert 0 < one.source.line <= lines
-        if isinstance(one, Observation):
-            assert fits(one), one
-        elif isinstance(one, Listed):
-            assert one.names
-            assert all(one.names)
+    for entry in found:
+        assert entry.source.file == name
+        assert entry.source.line is not None
+        assert 0 < entry.source.line <= lines
+        if isinstance(entry, Observation):
+            assert fits(entry), entry
+        elif isinstance(entry, Listed):
+            assert entry.names
+            assert all(entry.names)
     return found
 
 
-def fits(one: Observation) -> bool:
-    if one.field in LISTINGS:
-        return one.value == one.item != ""
-    field = FIELDS[one.field]
-    if one.value is ABSENT or field.kind == "text":
-        return one.value is ABSENT or (isinstance(one.value, str) and len(one.value) <= 300 and one.value.isprintable())
+def fits(observation: Observation) -> bool:
+    if observation.field in LISTINGS:
+        return observation.value == observation.item != ""
+    field = FIELDS[observation.field]
+    if observation.value is ABSENT or field.kind == "text":
+        return observation.value is ABSENT or (
+            isinstance(observation.value, str) and len(observation.value) <= 300 and observation.value.isprintable()
+        )
     if field.kind in ("boolean", "integer"):
-        return type(one.value) is {"boolean": bool, "integer": int}[field.kind]
-    return field.parse(str(one.value)) == one.value
+        return type(observation.value) is {"boolean": bool, "integer": int}[field.kind]
+    return field.parse(str(observation.value)) == observation.value
 
 
 @pytest.mark.parametrize(("module", "name", "data"), MADE)
@@ -90,7 +92,7 @@ def test_every_reader_has_a_sample():
 def test_each_sample_goes_to_its_reader_and_is_whole(module: str, name: str, data: bytes):
     """The first reader that is asked and recognises a sample is its own, and finds something in it."""
     likely = list(likely_readers(Evidence(name, data)))
-    claims = [one for one in likely if reader(one).recognises(Evidence(name, data))]
+    claims = [module for module in likely if reader(module).recognises(Evidence(name, data))]
 
     assert claims[:1] == [module]
     # A validation report is read only in part by design, and always says so.
@@ -114,7 +116,7 @@ def test_a_sample_that_breaks_off_is_read_or_has_a_reason(module: str, name: str
         file.write_bytes(data[: len(data) * part // 8])
         found = gather([tmp_path])
         assert len(found.read) + len(found.unread) == 1
-        assert all(one.reason and "defect" not in one.reason for one in found.unread)
+        assert all(skipped.reason and "defect" not in skipped.reason for skipped in found.unread)
 
 
 FILLERS = [b" ", b"\n", b"(", b"{", b'"', b"a", b"a: b\n", b"<a>", b"\\", b"a ", b"Stack: a\n", b"include ", b"node:a|name=a\n"]

@@ -37,7 +37,7 @@ def test_a_system_that_no_policy_names_is_named_as_such(identity: str, version: 
     found = gather([tmp_path])
 
     assert (found.observations, found.read) == ((), ())
-    assert [one.reason for one in found.unread] == [
+    assert [skipped.reason for skipped in found.unread] == [
         f"line 2: `{f'{identity} {version}'.strip()}` is not a release that any known policy mentions"
     ]
 
@@ -47,7 +47,7 @@ def test_the_real_os_release_is_none_that_policies_know():
     """openSUSE Leap says no release: nothing is guessed from what it is like."""
     found = gather([EVIDENCE / "trento-agent" / "gatherers" / "os-release.basic"])
 
-    assert (found.observations, [one.reason for one in found.unread]) == (
+    assert (found.observations, [skipped.reason for skipped in found.unread]) == (
         (),
         ["line 3: `opensuse-leap 15.2` is not a release that any known policy mentions"],
     )
@@ -101,7 +101,7 @@ def test_a_real_table_without_system_information_is_listed_with_the_reason():
     found = gather([EVIDENCE / "insights-core" / "dmidecode__DMIDECODE_ODDITIES.txt"])
 
     assert found.observations == ()
-    assert [one.reason for one in found.unread] == ["line 42: it has no System Information"]
+    assert [skipped.reason for skipped in found.unread] == ["line 42: it has no System Information"]
 
 
 def test_hardware_and_a_cloud_are_told_by_the_table():

@@ -34,7 +34,7 @@ def test_a_table_of_evidence_is_a_table_of_names(table: str):
 def test_words_of_commands_are_not_offered_to_inventories():
     """`oracle` in a column is a vendor; only where `systemd-detect-virt` prints it, it is VirtualBox."""
     assert "linux-releases" in load_names()
-    assert not [name for name, one in load_names().items() if "nodes.hypervisor" in (one.meaning("oracle") or {})]
+    assert not [name for name, entry in load_names().items() if "nodes.hypervisor" in (entry.meaning("oracle") or {})]
 
 
 def test_a_word_that_no_entry_names_is_nothing():

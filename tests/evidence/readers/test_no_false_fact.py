@@ -76,9 +76,9 @@ WITHOUT_END = (
 def facts(name: str, data: bytes) -> set[tuple[object, ...]]:
     """Return all that is said to be known, whoever reads it; a complete list also says of each name that it is one."""
     found = look_into(unwrapped(Evidence(name, data))).found
-    said = {(one.field, one.value) for one in found if isinstance(one, Observation)}
-    said |= {(one.listing, name) for one in found if isinstance(one, Listed) for name in one.names}
-    return said | {(one.listing, tuple(sorted(one.names))) for one in found if isinstance(one, Listed)}
+    said = {(observation.field, observation.value) for observation in found if isinstance(observation, Observation)}
+    said |= {(entry.listing, name) for entry in found if isinstance(entry, Listed) for name in entry.names}
+    return said | {(entry.listing, tuple(sorted(entry.names))) for entry in found if isinstance(entry, Listed)}
 
 
 def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tuple[str, list[str]]]:

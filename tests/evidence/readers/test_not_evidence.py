@@ -40,4 +40,4 @@ def test_every_real_file_of_dates_is_told(shared):
 
     assert len(files) > 10
     assert (found.read, found.observations) == ((), ())
-    assert {"`supportable policy import-dates`" in one.reason for one in found.unread} == {True}
+    assert {"`supportable policy import-dates`" in skipped.reason for skipped in found.unread} == {True}

@@ -93,7 +93,7 @@ def test_a_number_alone_does_not_decide_the_quorum(kind: object, resource: objec
     ("resource", "votes"),
     [
         (None, ABSENT),
-        *(({"Name": "w", "ResourceType": one}, votes) for one, votes in WITNESSES.items()),
+        *(({"Name": "w", "ResourceType": witness}, votes) for witness, votes in WITNESSES.items()),
         ({"Name": "w", "ResourceType": "?"}, None),
     ],
 )
@@ -105,11 +105,11 @@ def test_the_resource_of_the_quorum_tells_what_votes(resource: object, votes: ob
 def test_nodes_are_listed_in_json_of_either_encoding():
     """Several nodes are the list; one alone may have been asked for by name."""
     expected = {"cluster.service": "mscs", "all nodes": ("N1", "N2")}
-    one = json.dumps({"Name": "N1", "NodeWeight": 1, "State": 0})
+    single_node = json.dumps({"Name": "N1", "NodeWeight": 1, "State": 0})
 
     assert said("failover_cluster_json", FAILOVER) == expected
     assert said("failover_cluster_json", FAILOVER.decode().encode("utf-16")) == expected
-    assert said("failover_cluster_json", one) == {"cluster.service": "mscs", "nodes of N1": "N1"}
+    assert said("failover_cluster_json", single_node) == {"cluster.service": "mscs", "nodes of N1": "N1"}
 
 
 @pytest.mark.parametrize("property_", ["ClusterFunctionalLevel", "QuorumArbitrationTimeMax"])

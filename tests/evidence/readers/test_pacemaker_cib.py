@@ -33,19 +33,23 @@ def read(data: bytes) -> list[Observation | Listed]:
 
 
 def values(data: bytes, field: str) -> list[object]:
-    return [one.value for one in read(data) if isinstance(one, Observation) and one.field == field]
+    return [observation.value for observation in read(data) if isinstance(observation, Observation) and observation.field == field]
 
 
 def members(data: bytes) -> list[tuple[str, ...]]:
-    return [one.names for one in read(data) if isinstance(one, Listed)]
+    return [entry.names for entry in read(data) if isinstance(entry, Listed)]
 
 
 def test_options_are_read_with_their_line():
     """Each option that is set is observed at the line and name of its nvpair."""
     data = cib("\n" + options(("no-quorum-policy", "freeze")))
-    (one,) = [one for one in read(data) if isinstance(one, Observation) and one.field == "cluster.no_quorum_policy"]
+    (observation,) = [
+        observation
+        for observation in read(data)
+        if isinstance(observation, Observation) and observation.field == "cluster.no_quorum_policy"
+    ]
 
-    assert (one.value, str(one.source), one.item) == ("freeze", "cib.xml:4 (nvpair no-quorum-policy)", None)
+    assert (observation.value, str(observation.source), observation.item) == ("freeze", "cib.xml:4 (nvpair no-quorum-policy)", None)
 
 
 @pytest.mark.parametrize("spelling", ["stonith-enabled", "fencing-enabled"])
@@ -250,7 +254,7 @@ def test_real_cibs_say_what_they_said_when_they_were_read_by_eye(name: str):
     """The facts of three real CIBs: SLES 15 SP1, a HANA cluster, and a reduced bug report with two property sets."""
     found = read((EVIDENCE / name).read_bytes())
 
-    assert {one.field if isinstance(one, Observation) else one.listing: one[1] for one in found} == GOLDEN[name]
+    assert {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in found} == GOLDEN[name]
 
 
 @real
@@ -262,9 +266,9 @@ def test_every_real_cib_is_read_and_cites_lines_that_exist():
     for path in paths:
         data = path.read_bytes()
         found = read(data)
-        assert all(one.source.line and one.source.line <= data.count(b"\n") + 1 for one in found)
-        assert "cluster.fencing_devices" in {one.field for one in found if isinstance(one, Observation)}
-        listed += sum(isinstance(one, Listed) for one in found)
+        assert all(entry.source.line and entry.source.line <= data.count(b"\n") + 1 for entry in found)
+        assert "cluster.fencing_devices" in {observation.field for observation in found if isinstance(observation, Observation)}
+        listed += sum(isinstance(entry, Listed) for entry in found)
     assert listed > len(paths) * 0.9
 
 

@@ -36,8 +36,8 @@ def test_the_parts_of_a_supportconfig_are_read_at_the_lines_of_the_file(tmp_path
         "nodes.virtual": True,
         "nodes.hypervisor": "kvm",
     }
-    assert [BASIC.split(b"\n")[(one.line or 0) - 1] for one in release.sources] == [b'VERSION_ID="15.5"']
-    assert [one.file for one in release.sources] == ["basic-environment.txt"]
+    assert [BASIC.split(b"\n")[(source.line or 0) - 1] for source in release.sources] == [b'VERSION_ID="15.5"']
+    assert [source.file for source in release.sources] == ["basic-environment.txt"]
     assert reading.read == (("basic-environment.txt", "machine-value, os-release"),)
 
 
@@ -47,7 +47,7 @@ def test_a_part_that_is_damaged_does_not_lose_the_others(tmp_path):
     (tmp_path / "ha.txt").write_bytes(broken + LINE % b"Configuration File" + b"# /etc/os-release\n" + OS_RELEASE)
     reading = read_evidence([tmp_path])
 
-    assert [one.file.rpartition("/")[2] for one in reading.unread] == ["ha.txt"]
+    assert [skipped.file.rpartition("/")[2] for skipped in reading.unread] == ["ha.txt"]
     assert reading.unread[0].reason.startswith("crm_mon: ")
     assert reading.deployment.listing("nodes").items[0].values["nodes.os.release"] == "sles-15"
 
@@ -56,7 +56,7 @@ def test_a_supportconfig_without_a_known_part_says_so(tmp_path):
     """Sections that no reader knows are a reason, not a silence."""
     (tmp_path / "x.txt").write_bytes(LINE % b"Command" + b"# /bin/date\nMon Jan 1\n")
 
-    assert [one.reason for one in read_evidence([tmp_path]).unread] == ["none of its sections has a recognised format"]
+    assert [skipped.reason for skipped in read_evidence([tmp_path]).unread] == ["none of its sections has a recognised format"]
 
 
 def test_other_text_is_one_piece():
@@ -80,6 +80,6 @@ def test_the_directory_of_a_sos_report_is_read_file_by_file(tmp_path):
 
     assert {reader for _, reader in reading.read} == {"pcs-config", "pcs-status", "hostnamectl", "package-list"}
     assert reading.deployment.values["cluster.name"] == "c1"
-    assert [one.file.rpartition("/")[2] for one in reading.unread] == ["date"]
+    assert [skipped.file.rpartition("/")[2] for skipped in reading.unread] == ["date"]
     nodes = {node.name: node.values for node in reading.deployment.listing("nodes").items}
     assert nodes["n1"]["nodes.cluster_stack_version"] == "2.1.2-4.el8_6.2"

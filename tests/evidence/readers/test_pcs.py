@@ -68,9 +68,9 @@ def test_a_list_of_resources_that_breaks_off_is_not_counted():
 def test_a_real_config_shows_its_own_contradiction():
     """The heading and the property name two clusters: both are kept, and the fact is unknown with both sources."""
     found = gather([EVIDENCE / "insights-core" / "pcs_config__PCS_CONFIG_ON_REMOTE.txt"]).observations
-    values = {one.field: one.value for one in found if one.field != "cluster.name"}
+    values = {observation.field: observation.value for observation in found if observation.field != "cluster.name"}
 
-    assert [one.value for one in found if one.field == "cluster.name"] == ["test_cluster", "my_cluster"]
+    assert [observation.value for observation in found if observation.field == "cluster.name"] == ["test_cluster", "my_cluster"]
     assert values["cluster.version"] == "2.0.3-5.el8"
     assert values["cluster.sbd"] is False
     assert values["cluster.fencing_devices"] == 0

@@ -201,4 +201,4 @@ def test_a_validation_report_gives_its_day_and_no_result():
     reading = read_files({name: b"<html>any</html>"})
 
     assert reading.deployment.values == {"cluster.validation_report": name.removesuffix(".htm"), "cluster.validated_on": "2026-03-04"}
-    assert [(one.file, "validation: passed" in one.reason) for one in reading.unread] == [(name, True)]
+    assert [(skipped.file, "validation: passed" in skipped.reason) for skipped in reading.unread] == [(name, True)]

@@ -8,8 +8,8 @@ from supportable.facts.fields import FIELDS
 
 def test_every_signature_has_a_source_and_a_known_product():
     """A name without a source is a guess; a product must be a value of `cluster.service`; no name stands twice."""
-    assert all(one.source and one.product in FIELDS["cluster.service"].values for one in SIGNATURES)
-    assert len({one.service.casefold() for one in SIGNATURES}) == len(SIGNATURES)
+    assert all(signature.source and signature.product in FIELDS["cluster.service"].values for signature in SIGNATURES)
+    assert len({signature.service.casefold() for signature in SIGNATURES}) == len(SIGNATURES)
 
 
 @pytest.mark.parametrize("service", ["ExtMirrSvc", "Double-Take", "Had", "cmcld", "W32Time", ""])

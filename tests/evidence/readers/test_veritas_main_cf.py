@@ -47,7 +47,7 @@ def read(text: str) -> list[Observation | Listed]:
 
 
 def facts(text: str) -> dict[str, object]:
-    return {one.field if isinstance(one, Observation) else one.listing: one[1] for one in read(text)}
+    return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(text)}
 
 
 def test_the_clauses_name_the_cluster_and_its_systems():
@@ -58,7 +58,7 @@ def test_the_clauses_name_the_cluster_and_its_systems():
         "cluster.configuration_includes": "types.cf, MSExchangeTypes.cf",
         "nodes": ("SYSA", "SYSB"),
     }
-    assert [one.source.line for one in read(SAMPLE)] == [4, 4, 1, 9]
+    assert [entry.source.line for entry in read(SAMPLE)] == [4, 4, 1, 9]
 
 
 def test_users_and_passwords_are_never_kept():
@@ -79,7 +79,7 @@ def test_words_inside_brackets_are_not_clauses():
 
 def test_an_included_file_may_define_more_systems():
     """The list of systems is complete only if every included file is one of types."""
-    assert all(isinstance(one, Observation) for one in read(SAMPLE.replace("MSExchangeTypes.cf", "systems.cf")))
+    assert all(isinstance(entry, Observation) for entry in read(SAMPLE.replace("MSExchangeTypes.cf", "systems.cf")))
 
 
 def test_a_remote_cluster_is_another_cluster():

@@ -26,14 +26,14 @@ def test_a_waiver_is_read_with_its_place(tmp_path):
 
     reading = read_evidence([file])
 
-    (one,) = reading.waivers
-    assert (one.clause, one.issuer, one.granted, one.until) == (
+    (waiver,) = reading.waivers
+    assert (waiver.clause, waiver.issuer, waiver.granted, waiver.until) == (
         "kb810986.own-cluster-service",
         "microsoft",
         "2009-02-01",
         "2009-12-31+01:00",
     )
-    assert (one.deployments, one.leaves, str(one.source)) == (("a", "b"), "will-try-to-help", "waivers.yaml:2")
+    assert (waiver.deployments, waiver.leaves, str(waiver.source)) == (("a", "b"), "will-try-to-help", "waivers.yaml:2")
     assert reading.deployment.facts == {}
     assert reading.read == (("waivers.yaml", "waiver-file"),)
 
@@ -46,7 +46,7 @@ def test_all_mistakes_of_a_file_are_told_at_once(tmp_path):
     with pytest.raises(WaiverFileError) as caught:
         read_evidence([file])
 
-    told = "\n".join(str(one) for one in caught.value.problems)
+    told = "\n".join(str(problem) for problem in caught.value.problems)
     for expected in (
         "`isuer`",
         "did you mean `issuer`",
@@ -58,14 +58,14 @@ def test_all_mistakes_of_a_file_are_told_at_once(tmp_path):
         assert expected in told
     assert "waivers.yaml:5:12: `2026-12-31` is not a date or time with a time zone" in told
     assert "waivers.yaml:6:5: a waiver must be a mapping" in told
-    assert all(one.hint for one in caught.value.problems)
+    assert all(problem.hint for problem in caught.value.problems)
 
 
 def test_an_issuer_may_be_called_by_its_name():
     """`Microsoft` is microsoft, and `Red Hat` red-hat; an issuer that no table names stays as it is written."""
     from supportable.evidence.names import issuer_called
 
-    assert [issuer_called(one) for one in ("Microsoft", "RedHat", "Red Hat", "VMware", "Contoso")] == [
+    assert [issuer_called(spelling) for spelling in ("Microsoft", "RedHat", "Red Hat", "VMware", "Contoso")] == [
         "microsoft", "red-hat", "red-hat", "broadcom", "Contoso",
     ]  # fmt: skip
 

@@ -90,7 +90,7 @@ def fetch(items: Sequence[Item], where: Around, is_given_up: Callable[[], bool],
         tried: list[Fetched] = []
         for way in item.ways:
             # What hangs for one form of a question hangs for the next, and a login that was refused is not tried again.
-            if isinstance(way, Run) and any(_ends_the_item(one.entry, item) for one in tried):
+            if isinstance(way, Run) and any(_ends_the_item(result.entry, item) for result in tried):
                 continue
             told(way.how)
             if isinstance(way, Run):
@@ -98,12 +98,12 @@ def fetch(items: Sequence[Item], where: Around, is_given_up: Callable[[], bool],
             else:
                 found = list(_copies(way, item, where) if isinstance(way, Copy) else _settings(way, item, where))
             tried += found
-            if all(one.data is not None for one in found):
+            if all(result.data is not None for result in found):
                 break
-        for one in _worth_telling(tried, item):
-            if one.entry.outcome in ("collected", "not-asked"):
-                brought.setdefault(item.name, one.entry)
-            yield one._replace(item=item.name)
+        for result in _worth_telling(tried, item):
+            if result.entry.outcome in ("collected", "not-asked"):
+                brought.setdefault(item.name, result.entry)
+            yield result._replace(item=item.name)
 
 
 def _ends_the_item(entry: CollectedItem, item: Item) -> bool:
@@ -112,20 +112,20 @@ def _ends_the_item(entry: CollectedItem, item: Item) -> bool:
 
 def _worth_telling(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
     """Return what was fetched, with the command that a file was taken instead of; else the last that failed, or one line for none."""
-    here = [one for one in tried if one.entry.outcome != "not-here"]
-    kept = [one for one in here if one.data is not None]
+    here = [result for result in tried if result.entry.outcome != "not-here"]
+    kept = [result for result in here if result.data is not None]
     if not kept:
-        hows = " or ".join(dict.fromkeys(one.entry.how for one in tried))
+        hows = " or ".join(dict.fromkeys(result.entry.how for result in tried))
         # The older form of a command tells in plain words what is wrong with both.
-        return here[-1:] or [one._replace(entry=one.entry._replace(how=hows)) for one in tried[:1]]
+        return here[-1:] or [result._replace(entry=result.entry._replace(how=hows)) for result in tried[:1]]
     if kept[0].entry.name.startswith("files/"):
         instead = f"; `{kept[0].entry.how}` was collected instead" if len(item.ways) > 1 else ""
-        for one in here:
-            if one.data is None:
-                kept.append(one._replace(entry=one.entry._replace(reason=one.entry.reason + instead)))
+        for result in here:
+            if result.data is None:
+                kept.append(result._replace(entry=result.entry._replace(reason=result.entry.reason + instead)))
         return kept
     # One of several homes may have failed.
-    return [one for one in here if one.data is not None or one.entry.how.startswith("/")]
+    return [result for result in here if result.data is not None or result.entry.how.startswith("/")]
 
 
 def _runs(way: Run, item: Item, where: Around, is_given_up: Callable[[], bool], file: str) -> Iterator[Fetched]:
@@ -177,7 +177,7 @@ def _why(how: str, code: int | None, why: str, words: str) -> str:
 
 def _said(words: str) -> str:
     """Return the first line that a command wrote about its trouble, as the end of a reason."""
-    line = next((one.strip() for one in words.splitlines() if one.strip()), "")
+    line = next((text.strip() for text in words.splitlines() if text.strip()), "")
     shown = "".join(char if char.isprintable() else "?" for char in line[:200])
     return f": {shown}" if shown else ""
 
@@ -196,8 +196,8 @@ def _copies(way: Copy, item: Item, where: Around) -> Iterator[Fetched]:
     found = below(where.root, way.path)
     if not found:
         yield Fetched(CollectedItem(name=way.name, how=way.how, outcome="not-here", reason=f"`{way.path}` not found"))
-    for one in found[:FILES_MAX]:
-        yield _copy(Copy(f"{way.path.rpartition('/')[0]}/{one.name}"), one, item)
+    for match in found[:FILES_MAX]:
+        yield _copy(Copy(f"{way.path.rpartition('/')[0]}/{match.name}"), match, item)
     if len(found) > FILES_MAX:
         yield Fetched(
             CollectedItem(
@@ -211,7 +211,7 @@ def _settings(way: Settings, item: Item, where: Around) -> Iterator[Fetched]:
     once = {os.path.realpath(path): path for path in reversed(paths)}
     files = [path for path in dict.fromkeys(paths) if path in once.values()][:FILES_MAX]
     found = [_copy(Copy(f"/{path.relative_to(where.root)}"), path, item, way.keep) for path in files]
-    here = [one for one in found if one.entry.outcome != "not-here"]
+    here = [result for result in found if result.entry.outcome != "not-here"]
     yield from here or [Fetched(CollectedItem(way.name, way.paths[0], "not-here", f"no relevant settings found in {way.how}"))]
 
 

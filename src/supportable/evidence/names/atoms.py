@@ -43,7 +43,7 @@ def atoms(text: str) -> list[Atom]:
     ['w', '2012', 'r', '2', 'sles', '15.5']
     """
     plain = _SILENT.sub(lambda silent: " " * len(silent[0]), text)
-    return [Atom(_folded(one[0]), one.start(), one.end()) for one in _ATOM.finditer(plain)]
+    return [Atom(_folded(match[0]), match.start(), match.end()) for match in _ATOM.finditer(plain)]
 
 
 def _folded(text: str) -> str:

@@ -82,10 +82,10 @@ def _releases(
     releases: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
     for field in dict.fromkeys(field for field, _ in series):
         for value in FIELDS[field].values:
-            found = next((one for one in series if one[0] == field and value.startswith(one[1][:-1])), None)
+            found = next((candidate for candidate in series if candidate[0] == field and value.startswith(candidate[1][:-1])), None)
             if found is not None:
                 releases[found][value[len(found[1]) - 1 :].replace("-", "")] = value
-                also.setdefault((field, value), tuple(one for one in also.get(found, ()) if one[1][0] != SERIES))
+                also.setdefault((field, value), tuple(pair for pair in also.get(found, ()) if pair[1][0] != SERIES))
                 releases[found].update((name, value) for name in names.get((field, value), ()) if len(values.get(name, ())) == 1)
     for sense in series:
         for owner in also.get(sense, ()):

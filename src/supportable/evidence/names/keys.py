@@ -83,7 +83,7 @@ def field_meant(prefix: str, key: str) -> str | None:
     >>> field_meant("cluster.", "stonit"), field_meant("cluster.", "colour")
     ('cluster.fencing_enabled', None)
     """
-    called = [one for one, names in _meant().items() if any(name.startswith(prefix) for name in names)]
+    called = [alias for alias, names in _meant().items() if any(name.startswith(prefix) for name in names)]
     near = nearest(joined(key), called, 0.8)
     return field_called(prefix, near) if near else None
 

@@ -41,7 +41,7 @@ def _nearest(text: str, names: Index) -> str | None:
     """Return the only known word that is one mistake away."""
     if not _SWAPPED_ONLY <= len(text) <= _LONGEST or text in _vocabulary():
         return None
-    near = {one for one in slips_of(text) if one in _vocabulary() or one in names.heads or one in names.values}
+    near = {slip for slip in slips_of(text) if slip in _vocabulary() or slip in names.heads or slip in names.values}
     return near.pop() if len(near) == 1 else None
 
 

@@ -81,7 +81,10 @@ class Cutter:
             if piece.kind in ("head", "release"):
                 if piece.kind == "release":
                     # `Windows Server Standard 2019`: the system has its release now.
-                    found = [one._replace(kind="silent") if one.kind == "head" and one.about == piece.about else one for one in found]
+                    found = [
+                        earlier._replace(kind="silent") if earlier.kind == "head" and earlier.about == piece.about else earlier
+                        for earlier in found
+                    ]
                 self.series = piece.about
             elif piece.kind == "name" and any(name in ("workload.product", "workload.release") for name in piece.meanings[0].fields):
                 self.series = self.index.heads.get(self._text(piece.first, piece.last), ())
@@ -106,10 +109,10 @@ class Cutter:
         candidates = [
             self._release(at), self._bare_release(at), self._numbered(at), self._name(at), self._word(at), self._head(at), self._build(at),
         ]  # fmt: skip
-        there = [one for one in candidates if one is not None]
+        there = [candidate for candidate in candidates if candidate is not None]
         if not there:
             return Piece("unknown", at, self._whole_word(at))
-        best = max(there, key=lambda one: one.last)
+        best = max(there, key=lambda candidate: candidate.last)
         if best.kind != "release" and self._is_pronoun(at):
             return Piece("silent", at, at + 1)
         if best.kind == "head" and best.last > at + 1 and self._word(at) is not None and self._piece(at + 1).last > best.last:
@@ -226,14 +229,14 @@ class Cutter:
             if text == "power" and self._text(last, last + 1).startswith(_ELECTRIC):
                 return None
             senses = self.index.values.get(text, ())
-            mine = [one for one in senses if one[0] == self.field]
+            mine = [sense for sense in senses if sense[0] == self.field]
             weak = text in self.index.words["weak"] or text in self.index.words["silent"]
             # `SQL 2019 AG`, written as the product; elsewhere it may be a company.
             weak = weak and not (text in ("ag", "alwayson") and self.field == "workload.product" and "sql" in self._text(0, at))
-            wanted = mine or [one for one in senses if one[0] in ATTACHED or (one[0] in SPEAKING and not weak)]
+            wanted = mine or [sense for sense in senses if sense[0] in ATTACHED or (sense[0] in SPEAKING and not weak)]
             if mine or (wanted and not text.replace(".", "").isdigit()):
                 version, end = self._version(wanted[0], text, last)
-                return Piece(kind="name", first=at, last=end, meanings=tuple(self._meaning(one, version) for one in wanted))
+                return Piece(kind="name", first=at, last=end, meanings=tuple(self._meaning(sense, version) for sense in wanted))
         return None
 
     def _meaning(self, sense: Sense, version: Mapping[str, Value | _Absent]) -> Meaning:
@@ -288,7 +291,7 @@ class Cutter:
     def _word(self, at: int) -> Piece | None:
         for last in self._ends(at, 6):
             text = self._text(at, last)
-            group = next((one for one in ("linux", "elsewhere", "open", "silent") if text in self.index.words[one]), "")
+            group = next((name for name in ("linux", "elsewhere", "open", "silent") if text in self.index.words[name]), "")
             if group == "linux":
                 return Piece("linux", at, last)
             if group == "elsewhere":

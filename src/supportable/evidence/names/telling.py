@@ -39,7 +39,7 @@ def told(fields: Mapping[str, Value | _Absent]) -> str:
 
 def told_choices(meanings: Sequence[Mapping[str, Value | _Absent]]) -> str:
     """Return what a text may mean: few meanings one by one, of many the first and the last."""
-    texts = list(dict.fromkeys(told(one) for one in meanings))
+    texts = list(dict.fromkeys(told(meaning) for meaning in meanings))
     if len(texts) > _FEW:
         return f"one of {texts[0]} to {texts[-1]}"
     return " or ".join(texts)

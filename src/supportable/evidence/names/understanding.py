@@ -53,10 +53,10 @@ class Understood(NamedTuple):
     def fields(self) -> dict[str, Value | _Absent]:
         """Every field that the text names; what follows from a name gives way to what another name says."""
         found: dict[str, Value | _Absent] = {}
-        for one in self.said:
-            found.update(one.fields)
-        for one in self.said:
-            for field, value in one.implied.items():
+        for mention in self.said:
+            found.update(mention.fields)
+        for mention in self.said:
+            for field, value in mention.implied.items():
                 found.setdefault(field, value)
         return found
 
@@ -70,24 +70,24 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent]
     """Return what a text says; see `understand`. Without `typos` no mistyped name is tried, which halves the time for prose."""
     names = index()
     base = names.same.get(field, field) if field else None
-    if field and base and joined(text) not in {one for sense in _series_of(names, field, known) for one in names.releases[sense]}:
+    if field and base and joined(text) not in {release for sense in _series_of(names, field, known) for release in names.releases[sense]}:
         own = own_value(text, FIELDS[field], names)
         if own is not None:
-            said = Said(start=0, end=len(text), fields={field: own[0]}, implied=own[1] if field == base else {})
-            return Understood(text, (said,))
+            mentions = Said(start=0, end=len(text), fields={field: own[0]}, implied=own[1] if field == base else {})
+            return Understood(text, (mentions,))
     found = atoms(text)
-    made = _read(text, found, names, base, known, prose)
-    if made.left and typos:
+    result = _read(text, found, names, base, known, prose)
+    if result.left and typos:
         from supportable.evidence.names.mistakes import mended
 
-        for words, corrected in mended(found, made.left, names):
+        for words, corrected in mended(found, result.left, names):
             again = _read(text, corrected, names, base, known, prose)
-            if len(again.left) < len(made.left) and (again.fields or again.questions):
-                made = again._replace(mended=words)
+            if len(again.left) < len(result.left) and (again.fields or again.questions):
+                result = again._replace(mended=words)
                 break
     if field and base and field != base:
-        return _moved(made, base, field)
-    return made
+        return _moved(result, base, field)
+    return result
 
 
 def mentions_in(text: str, *, final: bool = False) -> Understood:
@@ -98,11 +98,16 @@ def mentions_in(text: str, *, final: bool = False) -> Understood:
     return read_text(text, None, {}, typos=final, prose="final" if final else _FIRST_LOOK)
 
 
-def _moved(made: Understood, base: str, field: str) -> Understood:
+def _moved(result: Understood, base: str, field: str) -> Understood:
     """Return the same said of another field that has the same names; what else the text says is of another machine."""
-    said = tuple(one._replace(fields={field: one.fields[base]}, implied={}) for one in made.said if base in one.fields)
-    questions = tuple(one._replace(meanings=tuple({field: each[base]} for each in one.meanings if base in each)) for one in made.questions)
-    return made._replace(said=said, questions=tuple(one for one in questions if one.meanings))
+    mentions = tuple(
+        mention._replace(fields={field: mention.fields[base]}, implied={}) for mention in result.said if base in mention.fields
+    )
+    questions = tuple(
+        question._replace(meanings=tuple({field: meaning[base]} for meaning in question.meanings if base in meaning))
+        for question in result.questions
+    )
+    return result._replace(said=mentions, questions=tuple(question for question in questions if question.meanings))
 
 
 def _read(
@@ -110,21 +115,21 @@ def _read(
 ) -> Understood:
     pieces = Cutter(found, names, field, _series_of(names, field, known), prose=bool(prose)).pieces()
     pieces = pieces if prose == _FIRST_LOOK else _without_open(pieces)
-    said: list[Said] = []
+    mentions: list[Said] = []
     questions: list[Question] = []
     left: list[tuple[int, int]] = []
     subjects = _subjects(pieces, field)
     for number, piece in enumerate(pieces):
         start, end = found[piece.first].start, found[piece.last - 1].end
-        meanings = _meanings(piece, subjects[number], names, said, found)
+        meanings = _meanings(piece, subjects[number], names, mentions, found)
         if piece.kind in ("unknown", "elsewhere", "open") or (piece.kind in ("linux", "build") and not meanings):
             left.append((start, end))
         elif len(meanings) == 1:
-            said.append(Said(start=start, end=end, fields=meanings[0].fields, implied=meanings[0].implied))
+            mentions.append(Said(start=start, end=end, fields=meanings[0].fields, implied=meanings[0].implied))
         elif meanings:
-            questions.append(Question(start, end, tuple(one.fields for one in meanings)))
-    said, doubts = (said, ()) if prose else _agreeing(said)
-    return Understood(text=text, said=tuple(said), questions=tuple(questions) + doubts, left=_runs(text, left))
+            questions.append(Question(start, end, tuple(meaning.fields for meaning in meanings)))
+    mentions, doubts = (mentions, ()) if prose else _agreeing(mentions)
+    return Understood(text=text, said=tuple(mentions), questions=tuple(questions) + doubts, left=_runs(text, left))
 
 
 def _series_of(names: Index, field: str | None, known: Mapping[str, Value | _Absent]) -> tuple[Sense, ...]:
@@ -140,7 +145,7 @@ def _without_open(pieces: list[Piece]) -> list[Piece]:
     opened = False
     for piece in pieces:
         if piece.kind == "after":
-            last = next((one for one in reversed(found) if one.kind in ("release", "numbered")), None)
+            last = next((earlier for earlier in reversed(found) if earlier.kind in ("release", "numbered")), None)
             while last is not None and found and found[-1].kind in ("release", "numbered", "silent"):
                 before = found.pop()
                 if before.kind == last.kind and before.about == last.about:
@@ -160,12 +165,12 @@ def _without_open(pieces: list[Piece]) -> list[Piece]:
 
 def _subjects(pieces: Sequence[Piece], field: str | None) -> list[str]:
     """For each piece the group of fields that its neighbours are about: what stands before it, else what follows."""
-    own = [_group(one) for one in pieces]
+    own = [_group(piece) for piece in pieces]
     outer = field.rpartition(".")[0] if field else ""
     subjects, last = [], ""
     for number, group in enumerate(own):
         last = group or last
-        subjects.append(last or next((one for one in own[number:] if one), outer))
+        subjects.append(last or next((later for later in own[number:] if later), outer))
     return subjects
 
 
@@ -175,7 +180,7 @@ def _group(piece: Piece) -> str:
     if piece.kind not in ("name", "release"):
         return ""
     fields = [field for field in piece.meanings[0].fields if field not in ATTACHED]
-    return fields[0].rpartition(".")[0] if fields and len(fields) and not all(one in ATTACHED for one in piece.meanings[0].fields) else ""
+    return fields[0].rpartition(".")[0] if fields and len(fields) and not all(name in ATTACHED for name in piece.meanings[0].fields) else ""
 
 
 def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[Said], found: Sequence[Atom]) -> tuple[Meaning, ...]:
@@ -197,7 +202,7 @@ def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[Said], fo
             subject = "workload"
         elif subject == "workload" and _last(said, "workload.product") in _ROLES_OF_WINDOWS:
             subject = "nodes.os"
-        near = tuple(one for one in piece.meanings if next(iter(one.fields)).rpartition(".")[0] == subject)
+        near = tuple(meaning for meaning in piece.meanings if next(iter(meaning.fields)).rpartition(".")[0] == subject)
         # `SQL Server (64-bit)` says nothing of a system.
         return near or (piece.meanings if subject not in ("workload", "nodes.os") else ())
     return piece.meanings
@@ -205,8 +210,8 @@ def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[Said], fo
 
 def _is_of_product(piece: Piece, said: Sequence[Said]) -> bool:
     """`SQL Server 2019 on Windows Server 2022, Enterprise`: no Windows has had that edition since 2012, so it is the product's."""
-    editions = {one.fields.get("nodes.os.edition") for one in piece.meanings}
-    releases = next(one for one in FIELDS["nodes.os.release"].families if _WITHOUT_ENTERPRISE in one)
+    editions = {meaning.fields.get("nodes.os.edition") for meaning in piece.meanings}
+    releases = next(family for family in FIELDS["nodes.os.release"].families if _WITHOUT_ENTERPRISE in family)
     since = _last(said, "nodes.os.release") in releases[releases.index(_WITHOUT_ENTERPRISE) :]
     return since and "enterprise" in editions and bool(_last(said, "workload.release") or _last(said, "workload.product"))
 
@@ -228,7 +233,7 @@ def _numbered(piece: Piece, subject: str, said: Sequence[Said]) -> tuple[Meaning
 
 
 def _last(said: Sequence[Said], field: str) -> str:
-    return next((str(one.fields[field]) for one in reversed(said) if field in one.fields), "")
+    return next((str(mention.fields[field]) for mention in reversed(said) if field in mention.fields), "")
 
 
 def _cluster_of_linux(said: Sequence[Said]) -> tuple[Meaning, ...]:
@@ -237,7 +242,7 @@ def _cluster_of_linux(said: Sequence[Said]) -> tuple[Meaning, ...]:
     if not release.startswith(("rhel-", "sles-")):
         return ()
     services = ("red-hat-cluster-suite", "pacemaker") if release in ("rhel-5", "rhel-6") else ("pacemaker",)
-    return tuple(Meaning({"cluster.service": one}) for one in services)
+    return tuple(Meaning({"cluster.service": service}) for service in services)
 
 
 def _build(number: str, subject: str, said: Sequence[Said]) -> tuple[Meaning, ...]:
@@ -254,13 +259,13 @@ def _agreeing(said: Iterable[Said]) -> tuple[list[Said], tuple[Question, ...]]:
     """Return what is said without the fields of which two values are said, and a question for each of these."""
     kept = list(said)
     questions = []
-    for field in dict.fromkeys(name for one in kept for name in one.fields):
-        about = [one for one in kept if field in one.fields]
-        values = list(dict.fromkeys(one.fields[field] for one in about))
+    for field in dict.fromkeys(name for mention in kept for name in mention.fields):
+        about = [mention for mention in kept if field in mention.fields]
+        values = list(dict.fromkeys(mention.fields[field] for mention in about))
         if len(values) > 1:
             questions.append(Question(about[0].start, about[-1].end, tuple({field: value} for value in values)))
-            kept = [one._replace(fields={name: value for name, value in one.fields.items() if name != field}) for one in kept]
-    return [one for one in kept if one.fields or one.implied], tuple(questions)
+            kept = [mention._replace(fields={name: value for name, value in mention.fields.items() if name != field}) for mention in kept]
+    return [mention for mention in kept if mention.fields or mention.implied], tuple(questions)
 
 
 def _runs(text: str, left: Iterable[tuple[int, int]]) -> tuple[tuple[int, int], ...]:

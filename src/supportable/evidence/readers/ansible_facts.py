@@ -51,7 +51,9 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     try:
         tree = read_json(document, _AGAIN)
     except UnreadableEvidence:
-        yield from (one for one in _of_host(_left_of(document), evidence.name) if isinstance(one, Unrecognised) or one.value is not ABSENT)
+        yield from (
+            entry for entry in _of_host(_left_of(document), evidence.name) if isinstance(entry, Unrecognised) or entry.value is not ABSENT
+        )
         raise
     yield from _of_host(at(tree, "ansible_facts") or tree, evidence.name)
 
@@ -63,8 +65,8 @@ def _left_of(cut: Evidence) -> Table:
         for number, line in enumerate(cut.data.decode("utf-8", "replace").split("\n"), 1)
         for name, text in _TEXT_FACT.findall(line)
     ]
-    another = cut.data.rfind(b'"ansible_facts"') > cut.data.find(b'"ansible_')
-    return Table([] if another or len({key.text for key, _ in pairs}) < len(pairs) else pairs, Place(cut.name))
+    has_second_host = cut.data.rfind(b'"ansible_facts"') > cut.data.find(b'"ansible_')
+    return Table([] if has_second_host or len({key.text for key, _ in pairs}) < len(pairs) else pairs, Place(cut.name))
 
 
 def _of_host(facts: Node, file: str) -> Iterator[Observation | Unrecognised]:
@@ -96,8 +98,8 @@ def _linux(facts: Node, file: str, machine: str) -> Iterator[Observation]:
 
 
 def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
-    captions = [one for one in (_fact(facts, "ansible_os_name"), _fact(facts, "ansible_distribution")) if one is not None]
-    caption = next((one for one in captions if release_in(one.text)), None)
+    captions = [fact for fact in (_fact(facts, "ansible_os_name"), _fact(facts, "ansible_distribution")) if fact is not None]
+    caption = next((candidate for candidate in captions if release_in(candidate.text)), None)
     if caption is not None:
         source = _source(file, caption, "operating system name")
         for field, value in (("nodes.os.release", release_in(caption.text)), ("nodes.os.edition", edition_in(caption.text))):
@@ -113,15 +115,15 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
         yield Observation(
             field="nodes.os.build", value=build[1], source=_source(file, version, "ansible_distribution_version"), item=machine
         )
-    for one in captions:
-        pack = re.search(r" Service Pack ([0-9])$", one.text)
+    for candidate in captions:
+        pack = re.search(r" Service Pack ([0-9])$", candidate.text)
         if pack is not None:
             yield Observation(
                 field="nodes.os.service_pack",
                 value=int(pack[1]),
-                source=_source(file, one, "operating system name"),
+                source=_source(file, candidate, "operating system name"),
                 item=machine,
-                written=one.text,
+                written=candidate.text,
             )
     installed = _fact(facts, "ansible_os_installation_type")
     if installed is not None and installed.text in _INSTALLATIONS:
@@ -148,11 +150,11 @@ def _hardware(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     role, kind = _fact(facts, "ansible_virtualization_role"), _fact(facts, "ansible_virtualization_type")
     if role is not None and role.text == "guest" and kind is not None:
         yield from observed_by_name("evidence/virtualisation", kind.text, _source(file, kind, "ansible_virtualization_type"), machine)
-    told = [
-        Told(one.text, _source(file, one, name)) if (one := _fact(facts, name)) is not None else None
+    firmware = [
+        Told(fact.text, _source(file, fact, name)) if (fact := _fact(facts, name)) is not None else None
         for name in ("ansible_system_vendor", "ansible_product_name")
     ]
-    yield from machine_kind(told[0], told[1], machine)
+    yield from machine_kind(firmware[0], firmware[1], machine)
     tag = _fact(facts, "ansible_chassis_asset_tag")
     yield from cloud_of_chassis(Told(tag.text, _source(file, tag, "ansible_chassis_asset_tag")) if tag is not None else None, machine)
 

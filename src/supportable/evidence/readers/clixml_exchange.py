@@ -90,7 +90,7 @@ def availability_groups(groups: Sequence[Thing]) -> Iterator[Observation | Liste
             yield from (observed("nodes", name, servers, f"{command}.Servers", name) for name in names)
         witness = group.get("WitnessServer")
         name = machine_name((witness.text or "").partition(".")[0]).casefold() if witness is not None else ""
-        is_member = name in {one.partition(".")[0].casefold() for one in names}
+        is_member = name in {member.partition(".")[0].casefold() for member in names}
         if witness is not None and name and (is_member or whole):
             yield observed("cluster.witness.is_member", is_member, witness, f"{command}.WitnessServer")
 

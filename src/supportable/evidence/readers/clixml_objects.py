@@ -120,7 +120,7 @@ class Thing:
     def members(self) -> tuple[list[str], bool]:
         """Return the texts of a list, exported or printed as `{A, B}`, and whether they are all: PowerShell ends a long one with dots."""
         printed = re.fullmatch(r"\{(.*)\}", self.text or "")
-        texts = printed[1].split(",") if printed is not None else [one.word("Name") or one.text or "" for one in self.items()]
+        texts = printed[1].split(",") if printed is not None else [member.word("Name") or member.text or "" for member in self.items()]
         whole = ["" if text.strip().endswith(("...", "…")) else text.strip() for text in texts]
         return [text for text in whole if text], bool(whole) and all(whole)
 
@@ -231,7 +231,7 @@ def _of_json(node: Node, name: str) -> Element:
     whole, box = Element("Obj", {"N": name}, line), Element("LST" if isinstance(node, Items) else "Props", {}, line)
     whole.children.append(box)
     if isinstance(node, Items):
-        box.children += [_of_json(one, "") for one in node.items]
+        box.children += [_of_json(item, "") for item in node.items]
     elif isinstance(node, Table):
-        box.children += [_of_json(one, key.text) for key, one in node.pairs]
+        box.children += [_of_json(value, key.text) for key, value in node.pairs]
     return whole

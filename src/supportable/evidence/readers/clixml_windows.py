@@ -105,18 +105,18 @@ def computer_system(system: Thing, command: str, machine: str) -> Iterator[Obser
             yield observed("nodes.domain", name.casefold(), domain, f"{command}.Domain", machine)
     vendor, model = system.get("Manufacturer"), system.get("Model")
     if vendor is not None and model is not None:
-        told = [
-            Told(one.text or "", Source(one.file, one.line, f"{command}.{name}"))
-            for one, name in ((vendor, "Manufacturer"), (model, "Model"))
+        firmware = [
+            Told(value.text or "", Source(value.file, value.line, f"{command}.{name}"))
+            for value, name in ((vendor, "Manufacturer"), (model, "Model"))
         ]
-        yield from _machine(system, list(machine_kind(told[0], told[1], machine)), command, machine)
+        yield from _machine(system, list(machine_kind(firmware[0], firmware[1], machine)), command, machine)
 
 
 def _machine(system: Thing, kind: list[Observation], command: str, machine: str) -> Iterator[Observation]:
     """Yield what the firmware says, and how many processors the machine has if that says that it is virtual."""
     yield from kind
     count = system.get("NumberOfLogicalProcessors")
-    virtual = any(one.field == "nodes.virtual" and one.value is True for one in kind)
+    virtual = any(observation.field == "nodes.virtual" and observation.value is True for observation in kind)
     if virtual and count is not None and count.number is not None and 0 < count.number < 10_000:
         yield observed("nodes.virtual_processors", count.number, count, f"{command}.NumberOfLogicalProcessors", machine)
 
@@ -185,15 +185,15 @@ def device_guard(guard: Thing) -> Iterator[Observation]:
     if running is None or running.is_nil:
         return
     printed = re.fullmatch(r"\{([0-9, ]*)\}", running.text or "")
-    numbers = printed[1].replace(" ", "").split(",") if printed is not None else [str(one.number) for one in running.items()]
-    if (printed is not None or not running.is_string) and all(one.isdigit() for one in numbers):
+    numbers = printed[1].replace(" ", "").split(",") if printed is not None else [str(value.number) for value in running.items()]
+    if (printed is not None or not running.is_string) and all(number.isdigit() for number in numbers):
         machine = named_machine(guard)
         yield observed("nodes.credential_guard", "1" in numbers, running, "Win32_DeviceGuard.SecurityServicesRunning", machine)
 
 
-def forest(one: Thing) -> Iterator[Observation]:
+def forest(settings: Thing) -> Iterator[Observation]:
     """Yield the functional level of a forest, which is called `Windows2016Forest` (Get-ADForest, ForestMode)."""
-    mode = one.get("ForestMode")
+    mode = settings.get("ForestMode")
     found = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", (mode.text if mode is not None else None) or "")
     release = f"windows-server-{found[1]}{'-r2' if found[2] else ''}" if found is not None else ""
     if mode is not None and release in FIELDS["directory.forest_functional_level"].values:

@@ -49,8 +49,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
     elif manager is not None and any(entry.tag in ("service", "vm") for entry in manager.children):
         yield Observation("cluster.service", "red-hat-cluster-suite", source(manager))
         if devices is not None and whole(devices):
-            count, told = counted(agents)
-            yield Observation("cluster.fencing_devices", count, Source(evidence.name, devices.line, f"fencedevices{told}"))
+            count, note = counted(agents)
+            yield Observation("cluster.fencing_devices", count, Source(evidence.name, devices.line, f"fencedevices{note}"))
     if fault is not None:
         raise fault
 

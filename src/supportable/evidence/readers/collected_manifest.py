@@ -33,7 +33,7 @@ def read(evidence: Evidence) -> Iterator[Collected]:
     except (ValueError, RecursionError) as error:
         why = "it contains binary data" if isinstance(error, UnicodeDecodeError) else str(error)
         raise UnreadableEvidence(why, Place(evidence.name, 1), _HINT) from None
-    kept = tuple((one.name, one.sha256) for one in manifest.kept)
+    kept = tuple((entry.name, entry.sha256) for entry in manifest.kept)
     yield Collected(
         machine=machine_name(manifest.node, manifest.host),
         source=Source(evidence.name, 1, "node"),

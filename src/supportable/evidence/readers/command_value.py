@@ -40,8 +40,8 @@ def _firmware(part: str) -> Callable[[str, Source], Iterator[Observation]]:
     def said(text: str, source: Source) -> Iterator[Observation]:
         if "\n" in text:
             return
-        told = Told(text, source)
-        yield from machine_kind(told if part == "manufacturer" else None, told if part == "product-name" else None, THIS_MACHINE)
+        value = Told(text, source)
+        yield from machine_kind(value if part == "manufacturer" else None, value if part == "product-name" else None, THIS_MACHINE)
 
     return said
 
@@ -79,7 +79,7 @@ _COMMANDS = (
 
 def _reading(name: str) -> Callable[[str, Source], Iterator[Observation]] | None:
     command = re.sub(r"\.(?:txt|out)$", "", name.rpartition("/")[2])
-    return next((said for form, said in _COMMANDS if re.fullmatch(form, command, re.IGNORECASE)), None)
+    return next((parse for form, parse in _COMMANDS if re.fullmatch(form, command, re.IGNORECASE)), None)
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -89,11 +89,11 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the answer says."""
-    said = _reading(evidence.name)
+    parse = _reading(evidence.name)
     lines = lines_of(evidence, "run the command again")
     first = next((number for number, line in enumerate(lines, 1) if line.strip()), 0)
-    if said is not None and first:
-        yield from said("\n".join(lines[first - 1 :]).strip(), Source(evidence.name, first, evidence.name.rpartition("/")[2]))
+    if parse is not None and first:
+        yield from parse("\n".join(lines[first - 1 :]).strip(), Source(evidence.name, first, evidence.name.rpartition("/")[2]))
 
 
 READER = Reader(

@@ -105,7 +105,7 @@ def _links(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
 
 def _nodes(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation | Listed]:
     """Yield the nodes if each has a name, and which of them printed this."""
-    numbers = sorted({key.split(".")[2] for key in keys if key.startswith("nodelist.node.")}, key=lambda one: (len(one), one))
+    numbers = sorted({key.split(".")[2] for key in keys if key.startswith("nodelist.node.")}, key=lambda digits: (len(digits), digits))
     names = [machine_name(keys.get(f"nodelist.node.{number}.name", ("", 0))[0]) for number in numbers]
     here = keys.get("nodelist.local_node_pos", ("", 0))
     if here[0] in numbers and (name := names[numbers.index(here[0])]):

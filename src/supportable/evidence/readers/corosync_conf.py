@@ -63,7 +63,7 @@ class _Sections:
         self.damaged.update(sections)
 
     def all(self, path: str) -> list[_Inner]:
-        return [one for one in self.inner if one.path == path]
+        return [section for section in self.inner if section.path == path]
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -73,60 +73,64 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield what the file sets; raise `UnreadableEvidence` where corosync would refuse to start."""
-    said = _sections(evidence)
-    first = min(said.opened.values(), default=1)
-    yield Observation("cluster.stack", "corosync", Source(evidence.name, said.opened.get("totem", first), "totem"))
+    config = _sections(evidence)
+    first = min(config.opened.values(), default=1)
+    yield Observation("cluster.stack", "corosync", Source(evidence.name, config.opened.get("totem", first), "totem"))
     for name, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
-        text, line = said.values.get(key, ("", 0))
+        text, line = config.values.get(key, ("", 0))
         found = plain_words(text)
         if found is not None and (FIELDS[name].kind == "text" or found in FIELDS[name].values):
             yield Observation(name, found, Source(evidence.name, line, key))
-    votes = said.values.get("quorum.provider", ("", 0))[0] == "corosync_votequorum"
+    votes = config.values.get("quorum.provider", ("", 0))[0] == "corosync_votequorum"
     for key, name in _NUMBERS.items():
-        text, line = said.values.get(key, ("", 0))
+        text, line = config.values.get(key, ("", 0))
         if re.fullmatch("[0-9]{1,9}", text) and (votes or key == "totem.token"):
             yield Observation(name, int(text), Source(evidence.name, line, key))
-    text, line = said.values.get("quorum.two_node", ("", 0))
+    text, line = config.values.get("quorum.two_node", ("", 0))
     if votes and text in _SWITCH:
         yield Observation("cluster.two_node", _SWITCH[text], Source(evidence.name, line, "quorum.two_node"))
-    yield from _links(said, evidence.name)
+    yield from _links(config, evidence.name)
     if votes:
-        yield from _quorum_device(said, evidence.name)
-    names = [machine_name(node.values.get("name")) for node in said.all("nodelist.node")]
-    yield from nodes_named(names, Source(evidence.name, said.opened.get("nodelist"), "nodelist"), whole="nodelist" not in said.damaged)
-    if said.fault is not None:
-        raise _unreadable(said.fault[0], evidence, said.fault[1])
+        yield from _quorum_device(config, evidence.name)
+    names = [machine_name(node.values.get("name")) for node in config.all("nodelist.node")]
+    yield from nodes_named(names, Source(evidence.name, config.opened.get("nodelist"), "nodelist"), whole="nodelist" not in config.damaged)
+    if config.fault is not None:
+        raise _unreadable(config.fault[0], evidence, config.fault[1])
 
 
-def _links(said: _Sections, file: str) -> Iterator[Observation]:
+def _links(config: _Sections, file: str) -> Iterator[Observation]:
     """Yield how many links there are if every node has the same ones, and the protocol under them where knet carries them."""
-    nodes, interfaces = said.all("nodelist.node"), said.all("totem.interface")
+    nodes, interfaces = config.all("nodelist.node"), config.all("totem.interface")
     addressed = [frozenset(key for key in node.values if _ADDRESS.fullmatch(key)) for node in nodes]
-    bound = {one.values.get("ringnumber", one.values.get("linknumber", "0")) for one in interfaces if "bindnetaddr" in one.values}
+    bound = {
+        interface.values.get("ringnumber", interface.values.get("linknumber", "0"))
+        for interface in interfaces
+        if "bindnetaddr" in interface.values
+    }
     if any(addressed):
-        if len(set(addressed)) == 1 and "nodelist" not in said.damaged:
+        if len(set(addressed)) == 1 and "nodelist" not in config.damaged:
             yield Observation("cluster.links", len(addressed[0]), Source(file, nodes[0].line, "nodelist.node"))
-    elif bound and said.fault is None:
+    elif bound and config.fault is None:
         yield Observation("cluster.links", len(bound), Source(file, interfaces[0].line, "totem.interface"))
-    if said.values.get("totem.transport", ("", 0))[0] != "knet" or "totem" in said.damaged:
+    if config.values.get("totem.transport", ("", 0))[0] != "knet" or "totem" in config.damaged:
         return
-    protocols = {one.values["knet_transport"]: one.line for one in interfaces if "knet_transport" in one.values}
+    protocols = {interface.values["knet_transport"]: interface.line for interface in interfaces if "knet_transport" in interface.values}
     if not protocols:
-        yield Observation("cluster.knet_transport", ABSENT, Source(file, said.opened["totem"], "no knet_transport"))
+        yield Observation("cluster.knet_transport", ABSENT, Source(file, config.opened["totem"], "no knet_transport"))
     for protocol, line in protocols.items():
         if protocol in FIELDS["cluster.knet_transport"].values:
             yield Observation("cluster.knet_transport", protocol, Source(file, line, "totem.interface"))
 
 
-def _quorum_device(said: _Sections, file: str) -> Iterator[Observation]:
+def _quorum_device(config: _Sections, file: str) -> Iterator[Observation]:
     """Yield whether votequorum has a device, and whether heuristics are on; what does not say so is `ABSENT`."""
-    devices, heuristics = said.all("quorum.device"), said.all("quorum.device.heuristics")
-    line = devices[0].line if devices else said.opened["quorum"]
-    whole = "quorum" not in said.damaged
+    devices, heuristics = config.all("quorum.device"), config.all("quorum.device.heuristics")
+    line = devices[0].line if devices else config.opened["quorum"]
+    whole = "quorum" not in config.damaged
     if devices or whole:
         yield Observation("cluster.quorum_devices", 1 if devices else 0, Source(file, line, "quorum.device"))
     if devices:
-        modes = [(one.values["mode"], one.line) for one in heuristics if "mode" in one.values]
+        modes = [(section.values["mode"], section.line) for section in heuristics if "mode" in section.values]
         if not modes and whole:
             yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, line, "no quorum.device.heuristics"))
         for mode, place in modes:
@@ -136,7 +140,7 @@ def _quorum_device(said: _Sections, file: str) -> Iterator[Observation]:
 
 def _sections(evidence: Evidence) -> _Sections:
     """Read line by line as corosync does: `{` before `:` before `}`, and a later value replaces an earlier one."""
-    said = _Sections()
+    config = _Sections()
     open_sections: list[tuple[str, int]] = []
     inner: list[_Inner] = []
     lines = [raw.strip(_BLANK) for raw in evidence.data.decode("utf-8", "replace").split("\n")]
@@ -146,40 +150,40 @@ def _sections(evidence: Evidence) -> _Sections:
             raise _unreadable("it contains binary data", evidence, number)
         if not line or line.startswith("#"):
             continue
-        if not said.opened and (around := _STANDS_IN.get(re.split(r"[ \t]*[:{]", line)[0])):
-            said.doubt(f"it begins in the middle of the section `{around}`", number, [around])
-            said.opened[around], open_sections, begun_inside = number, [(around, number)], True
+        if not config.opened and (around := _STANDS_IN.get(re.split(r"[ \t]*[:{]", line)[0])):
+            config.doubt(f"it begins in the middle of the section `{around}`", number, [around])
+            config.opened[around], open_sections, begun_inside = number, [(around, number)], True
         if "{" in line:
             section = line.partition("{")[0].strip(_BLANK)
             if begun_inside and section in _STANDS_IN.values():
                 open_sections, inner, begun_inside = [], [], False
             open_sections.append((section, number))
             if len(open_sections) == 1:
-                said.opened.setdefault(section, number)
+                config.opened.setdefault(section, number)
             else:
                 # No section that is asked for stands deeper than three; the path of a deeper one is left empty.
                 path = ".".join(name for name, _ in open_sections) if len(open_sections) <= 3 else ""
                 inner.append(_Inner(path, number))
-                said.inner.append(inner[-1])
+                config.inner.append(inner[-1])
         elif ":" in line:
             # The value may go on: in what was cut off, or in a next line that is nothing by itself.
             if number == len(lines) or _REST.fullmatch(lines[number]):
                 continue
             key, _, text = (part.strip(_BLANK) for part in line.partition(":"))
             if len(open_sections) == 1:
-                said.values[f"{open_sections[0][0]}.{key}"] = (text, number)
+                config.values[f"{open_sections[0][0]}.{key}"] = (text, number)
             elif inner:
                 inner[-1].values[key] = text
         elif "}" in line:
             if not open_sections:
-                said.doubt("it closes a section that is not open", number, said.opened)
+                config.doubt("it closes a section that is not open", number, config.opened)
             del open_sections[-1:], inner[-1:]
         else:
-            said.doubt("this line is not a section, a closing brace or `key: value`", number, [name for name, _ in open_sections[:1]])
+            config.doubt("this line is not a section, a closing brace or `key: value`", number, [name for name, _ in open_sections[:1]])
     if open_sections:
         section, number = open_sections[-1]
-        said.doubt(f"the section `{plain_words(section) or '?'}` is not closed", number, [open_sections[0][0]])
-    return said
+        config.doubt(f"the section `{plain_words(section) or '?'}` is not closed", number, [open_sections[0][0]])
+    return config
 
 
 def _unreadable(message: str, evidence: Evidence, line: int) -> UnreadableEvidence:

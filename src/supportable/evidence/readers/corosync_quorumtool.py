@@ -45,21 +45,21 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         raise UnreadableEvidence("it has an unrecognised section, which was not read", Place(evidence.name, strange), _AGAIN)
 
 
-def _said(section: str, title: str, told: str, source: Source) -> Iterator[Observation]:
+def _said(section: str, title: str, text: str, source: Source) -> Iterator[Observation]:
     # `pvecm` of Proxmox VE puts this section above those of corosync (pve-docs, pvecm.adoc).
     if section == "Cluster information" and title == "Config Version":
         yield Observation("nodes.hypervisor", "proxmox-ve", source._replace(place="pvecm status"), THIS_MACHINE)
         yield Observation("nodes.hypervisor_host", True, source._replace(place="pvecm status"), THIS_MACHINE)
-    if section == "Cluster information" and title in _OF_THE_CLUSTER and (found := value(_OF_THE_CLUSTER[title], told)) is not None:
+    if section == "Cluster information" and title in _OF_THE_CLUSTER and (found := value(_OF_THE_CLUSTER[title], text)) is not None:
         yield Observation(_OF_THE_CLUSTER[title], found, source)
-    if section == "Quorum information" and title == "Quorate" and told in ("Yes", "No"):
-        yield Observation("cluster.have_quorum", told == "Yes", source)
-    if section == "Quorum information" and title == "Quorum provider" and told.startswith("corosync"):
+    if section == "Quorum information" and title == "Quorate" and text in ("Yes", "No"):
+        yield Observation("cluster.have_quorum", text == "Yes", source)
+    if section == "Quorum information" and title == "Quorum provider" and text.startswith("corosync"):
         yield Observation("cluster.stack", "corosync", source)
-    if section == "Votequorum information" and title == "Expected votes" and re.fullmatch("[0-9]{1,9}", told):
-        yield Observation("cluster.expected_votes", int(told), source)
+    if section == "Votequorum information" and title == "Expected votes" and re.fullmatch("[0-9]{1,9}", text):
+        yield Observation("cluster.expected_votes", int(text), source)
     if section == "Votequorum information" and title == "Flags":
-        flags = told.split()
+        flags = text.split()
         yield Observation("cluster.two_node", "2Node" in flags, source)
         if "Qdevice" in flags:
             yield Observation("cluster.quorum_devices", 1, source)

@@ -68,38 +68,44 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if not all_nodes:
         understanding.doubt(definitions[0].line)
     del definitions[:above]
-    whole = understanding.of([(one.line, one.text) for one in definitions], _DEFINES)
-    broken = next((one for one in definitions if one.broken), None)
+    whole = understanding.of([(definition.line, definition.text) for definition in definitions], _DEFINES)
+    broken = next((definition for definition in definitions if definition.broken), None)
     # Defaults stand after all that is read here.
     whole = whole and (broken is None or broken.text.startswith(("rsc_defaults ", "op_defaults ")))
     yield Observation("cluster.service", "pacemaker", Source(file, definitions[0].line if definitions else 1, "crm configure show"))
-    for one in definitions:
-        if one.text.startswith("property ") and not re.search(r"\brule\b", one.text):
+    for definition in definitions:
+        if definition.text.startswith("property ") and not re.search(r"\brule\b", definition.text):
             given: dict[str, tuple[str, Source]] = {}
-            for number, line in enumerate(one.lines, one.line):
+            for number, line in enumerate(definition.lines, definition.line):
                 for pair in _SET.finditer(line):
                     text = pair[2] if pair[2] is not None else pair[3]
                     given.setdefault(pair[1], (text, Source(file, number, f"property {pair[1]}")))
             yield from shown_by("property", [(f"{name}={text}", source) for name, (text, source) in given.items()])
-            all_of_them = whole and "cib-bootstrap-options" in one.text and understanding.of([(one.line, one.text)], _PROPERTIES)
-            yield from configured(given, Source(file, one.line, "property"), whole=all_of_them)
-    resources = [one for one in definitions if one.text.startswith("primitive ")]
+            all_of_them = (
+                whole and "cib-bootstrap-options" in definition.text and understanding.of([(definition.line, definition.text)], _PROPERTIES)
+            )
+            yield from configured(given, Source(file, definition.line, "property"), whole=all_of_them)
+    resources = [definition for definition in definitions if definition.text.startswith("primitive ")]
     first = resources[0].line if resources else 1
     # Nodes come first and properties after all resources: without them, either end may be lost.
-    all_resources = whole and any(one.text.startswith("property ") for one in definitions) and definitions[0].text.startswith("node ")
+    all_resources = (
+        whole and any(definition.text.startswith("property ") for definition in definitions) and definitions[0].text.startswith("node ")
+    )
     agents = _agents(definitions, file)
-    yield from shown_by("agent", agents, whole=all_resources and not any(one.text.startswith(("bundle ", "xml")) for one in definitions))
+    yield from shown_by(
+        "agent", agents, whole=all_resources and not any(definition.text.startswith(("bundle ", "xml")) for definition in definitions)
+    )
     if all_resources:
-        count, told = counted([agent.removeprefix("stonith:") for agent, _ in agents if agent.startswith("stonith:")])
-        yield Observation("cluster.fencing_devices", count, Source(file, first, f"primitives of class stonith{told}"))
-    for one in resources:
-        if _ON_DLM.fullmatch(one.text):
-            yield Observation("cluster.resilient_storage", True, Source(file, one.line, "primitive"))
+        count, note = counted([agent.removeprefix("stonith:") for agent, _ in agents if agent.startswith("stonith:")])
+        yield Observation("cluster.fencing_devices", count, Source(file, first, f"primitives of class stonith{note}"))
+    for definition in resources:
+        if _ON_DLM.fullmatch(definition.text):
+            yield Observation("cluster.resilient_storage", True, Source(file, definition.line, "primitive"))
             break
-    members = [found for one in definitions if (found := _NODE.fullmatch(one.text)) is not None]
-    names = tuple(dict.fromkeys(machine_name(one[1]) for one in members if one[2] in (None, ":member", ":normal")))
+    members = [found for definition in definitions if (found := _NODE.fullmatch(definition.text)) is not None]
+    names = tuple(dict.fromkeys(machine_name(member[1]) for member in members if member[2] in (None, ":member", ":normal")))
     if names:
-        listed = next(one.line for one in definitions if one.text.startswith("node "))
+        listed = next(definition.line for definition in definitions if definition.text.startswith("node "))
         ends = not definitions[-1].text.startswith("node ")
         yield from nodes_named(names, Source(file, listed, "node"), whole=whole and all_nodes and ends and _from_the_first(members))
     if broken is not None:
@@ -109,22 +115,22 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 def _above_the_nodes(definitions: list[_Definition]) -> int:
     """Return how many lines stand above the first node: words, or the rest of a node, since resources and options come after all nodes."""
-    for at, one in enumerate(definitions):
-        if _DEFINES.fullmatch(one.text) or re.search(r"stonith[:-]|^property\b", one.text):
-            return at if one.text.startswith("node ") else 0
+    for at, definition in enumerate(definitions):
+        if _DEFINES.fullmatch(definition.text) or re.search(r"stonith[:-]|^property\b", definition.text):
+            return at if definition.text.startswith("node ") else 0
     return 0
 
 
 def _agents(definitions: list[_Definition], file: str) -> list[tuple[str, Source]]:
     """Return the agent of each resource, its own or that of its template."""
-    named = [(found, one.line) for one in definitions if (found := _AGENT.fullmatch(one.text)) is not None]
+    named = [(found, definition.line) for definition in definitions if (found := _AGENT.fullmatch(definition.text)) is not None]
     templates = {f"@{found[2]}": found[3] for found, _ in named if found[1] == "rsc_template"}
     return [(agent_name(templates.get(found[3], found[3])), Source(file, line)) for found, line in named if found[1] == "primitive"]
 
 
 def _from_the_first(members: list[re.Match[str]]) -> bool:
     """Whether no node was cut off above: where corosync counts them from 1, the first one shows it."""
-    numbers = [int(number[1]) for one in members if (number := re.match(r"node ([0-9]{1,12}): ", one[0])) is not None]
+    numbers = [int(number[1]) for member in members if (number := re.match(r"node ([0-9]{1,12}): ", member[0])) is not None]
     return not numbers or min(numbers) == 1 or min(numbers) > _COUNTED
 
 
@@ -138,12 +144,12 @@ def _definitions(evidence: Evidence) -> Iterator[_Definition]:
         gathered.append(line.rstrip().removesuffix("\\"))
         if line.rstrip().endswith("\\"):
             continue
-        text = " ".join(one.strip() for one in gathered).strip()
+        text = " ".join(part.strip() for part in gathered).strip()
         if text and not text.startswith("#"):
             yield _Definition(text, first, tuple(gathered))
         gathered = []
     if gathered:
-        yield _Definition(text=" ".join(one.strip() for one in gathered).strip(), line=first, lines=tuple(gathered), broken=True)
+        yield _Definition(text=" ".join(part.strip() for part in gathered).strip(), line=first, lines=tuple(gathered), broken=True)
 
 
 READER = Reader(name="crm-configure", reads="the output of `crm configure show`", recognises=recognises, read=read)

@@ -95,12 +95,12 @@ def _fencing(resources: Element, configured: str | None, file: str) -> Iterator[
     Those of a clone are one device.
     """
     shown = list(resources.all("resource"))
-    if configured != str(len(shown)) or any(boolean(one.get("orphaned")) is True for one in shown):
+    if configured != str(len(shown)) or any(boolean(resource.get("orphaned")) is True for resource in shown):
         return
-    devices = {(one.get("id") or "").partition(":")[0]: one.get("resource_agent") or "" for one in shown}
+    devices = {(resource.get("id") or "").partition(":")[0]: resource.get("resource_agent") or "" for resource in shown}
     agents: list[str | None] = [agent.removeprefix("stonith:") for agent in devices.values() if agent.startswith("stonith:")]
-    count, told = counted(agents)
-    yield Observation("cluster.fencing_devices", count, Source(file, resources.line, f"resources of class stonith{told}"))
+    count, note = counted(agents)
+    yield Observation("cluster.fencing_devices", count, Source(file, resources.line, f"resources of class stonith{note}"))
 
 
 READER = Reader(name="crm-mon", reads="the output of `crm_mon --output-as=xml`", recognises=recognises, read=read)

@@ -62,9 +62,9 @@ def _machine(lines: list[str], file: str) -> Iterator[Observation | Unrecognised
         elif package is not None and package[1] == "glibc" and package[3]:
             yield from release_in_words(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
         elif words.startswith("Distribution: ") and not words.endswith((" None", " Unknown")):
-            told, source = words.removeprefix("Distribution: ").removeprefix("Description:").strip(), Source(file, number, "Distribution")
-            release = release_in_words(told, source, THIS_MACHINE, with_pack=True)
-            yield from or_other_system(release, told, source=source, machine=THIS_MACHINE)
+            text, source = words.removeprefix("Distribution: ").removeprefix("Description:").strip(), Source(file, number, "Distribution")
+            release = release_in_words(text, source, THIS_MACHINE, with_pack=True)
+            yield from or_other_system(release, text, source=source, machine=THIS_MACHINE)
         elif words.removeprefix("Architecture: ") in ARCHITECTURES and words.startswith("Architecture: "):
             found = ARCHITECTURES[words.removeprefix("Architecture: ")]
             yield _of_machine("nodes.os.architecture", found, Source(file, number, "Architecture"))

@@ -48,9 +48,9 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
     """Yield the facts of the workload and of each machine. Where the nodes are listed, servers without a name add no further ones."""
     distinct = _merged(servers)
     for field in dict.fromkeys(field for server in distinct for field in server.facts if not field.startswith("nodes.")):
-        said = [server.facts[field] for server in distinct if field in server.facts]
-        if len(said) == len(distinct) or len({observation.value for observation in said}) > 1:
-            yield from said
+        reported = [server.facts[field] for server in distinct if field in server.facts]
+        if len(reported) == len(distinct) or len({observation.value for observation in reported}) > 1:
+            yield from reported
     for number, server in enumerate(distinct, 1):
         machine = server.machine
         if not machine and len(distinct) > 1:
@@ -82,4 +82,4 @@ def _merged(servers: Sequence[Server]) -> list[Server]:
 def _can_be_one(server: Server, other: Server) -> bool:
     if server.machine and server.machine.casefold() != other.machine.casefold():
         return False
-    return all(other.facts[field].value == said.value for field, said in server.facts.items() if field in other.facts)
+    return all(other.facts[field].value == reported.value for field, reported in server.facts.items() if field in other.facts)

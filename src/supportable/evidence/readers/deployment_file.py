@@ -141,7 +141,7 @@ class _File:
 
         full, right = prefix + key.text, misplaced(prefix, key.text)
         if right is None:
-            near = [one[len(prefix) :].partition(".")[0] for one in FIELDS if one.startswith(prefix)]
+            near = [known[len(prefix) :].partition(".")[0] for known in FIELDS if known.startswith(prefix)]
             candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment", "uses"))})
             self.say(f"unknown field `{full}`", key.place, _nearest_field(key.text, candidates, prefix))
         elif not _is_null(node):
@@ -277,10 +277,10 @@ def _joined_release(group: str, table: Table) -> Iterator[tuple[Scalar, Node]]:
     names = [(key, node) for key, node in table.pairs if key.text != "release" and _full_name(f"{group}.", key.text) == f"{group}.release"]
     release = table.get("release")
     parts = [node for _, node in names] + ([release] if release is not None else [])
-    if not names or not all(isinstance(one, Scalar) for one in parts):
+    if not names or not all(isinstance(part, Scalar) for part in parts):
         yield from table.pairs
         return
-    text = " ".join(one.text for one in parts if isinstance(one, Scalar))
+    text = " ".join(part.text for part in parts if isinstance(part, Scalar))
     yield names[0][0]._replace(text="release"), Scalar(text, parts[0].place)
     yield from ((key, node) for key, node in table.pairs if node not in parts)
 

@@ -31,18 +31,18 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the structures say; raise `UnreadableEvidence` when there is no System Information."""
     section = ""
-    said: dict[tuple[str, str], Told] = {}
+    values: dict[tuple[str, str], Told] = {}
     lines = lines_of(evidence, _AGAIN)
     for number, line in unbroken(lines, _BEGINS):
         if line and not line[0].isspace() and ":" not in line:
             section = line.strip()
         found = _PAIR.fullmatch(line)
         if found is not None:
-            said.setdefault((section, found[1]), Told(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
-    vendor, model, version = (said.get(("System Information", title)) for title in ("Manufacturer", "Product Name", "Version"))
+            values.setdefault((section, found[1]), Told(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
+    vendor, model, version = (values.get(("System Information", title)) for title in ("Manufacturer", "Product Name", "Version"))
     if vendor is None and model is None:
         raise UnreadableEvidence("it has no System Information", Place(evidence.name, len(lines)), _AGAIN)
-    yield from cloud_of_chassis(said.get(("Chassis Information", "Asset Tag")), THIS_MACHINE)
+    yield from cloud_of_chassis(values.get(("Chassis Information", "Asset Tag")), THIS_MACHINE)
     if vendor is not None and vendor.text == "Xen" and version is not None and version.text.endswith(".amazon"):
         yield Observation(
             field="nodes.cloud", value="aws", source=version.source, item=THIS_MACHINE, written=version.text, named_by=_AMAZON

@@ -33,30 +33,30 @@ class _Copy(NamedTuple):
 def database_copies(things: Sequence[Thing]) -> Iterator[Observation]:
     """Yield what the copies of one output say."""
     named = [_copy(thing) for thing in things]
-    copies = list({(one.database, one.server.casefold()): one for one in named if one is not None}.values())
+    copies = list({(copy.database, copy.server.casefold()): copy for copy in named if copy is not None}.values())
     if not copies:
         return
     first = copies[0].seen
     yield observed("workload.product", "exchange-server", first, _COMMAND)
-    counts = Counter(one.database for one in copies)
-    if max(counts.values()) == 1 and not any(one.status in _PASSIVE for one in copies):
+    counts = Counter(copy.database for copy in copies)
+    if max(counts.values()) == 1 and not any(copy.status in _PASSIVE for copy in copies):
         return
     yield observed("workload.topology", "database-availability-group", first, _COMMAND)
     servers: dict[str, list[_Copy]] = {}
-    for one in copies:
-        servers.setdefault(one.server.casefold(), []).append(one)
+    for copy in copies:
+        servers.setdefault(copy.server.casefold(), []).append(copy)
     if not _of_one_group(copies):
         return
     yield from (observed("nodes", own[0].server, own[0].seen, _COMMAND, own[0].server) for own in servers.values())
     if None in named or not (len(counts) > 1 or first.file.rpartition("/")[2].startswith(_ALL_DATABASES)):
         return
     # A database without its active copy shows that some servers were left out.
-    if len(servers) > 1 and {one.database for one in copies if one.status in _ACTIVE} == counts.keys():
+    if len(servers) > 1 and {copy.database for copy in copies if copy.status in _ACTIVE} == counts.keys():
         yield observed("workload.database_copies", max(counts.values()), first, _COMMAND)
         yield observed("workload.fewest_database_copies", min(counts.values()), first, _COMMAND)
     for own in servers.values():
-        if all(one.status in (*_MOUNTED, "Dismounted") for one in own):
-            yield observed("nodes.mounted_databases", sum(one.status in _MOUNTED for one in own), own[0].seen, _COMMAND, own[0].server)
+        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in own):
+            yield observed("nodes.mounted_databases", sum(copy.status in _MOUNTED for copy in own), own[0].seen, _COMMAND, own[0].server)
 
 
 def _copy(thing: Thing) -> _Copy | None:
@@ -67,8 +67,8 @@ def _copy(thing: Thing) -> _Copy | None:
 def _of_one_group(copies: Sequence[_Copy]) -> bool:
     """Whether shared databases connect all the servers: copies of one database never leave its group."""
     neighbours: dict[tuple[str, str], list[tuple[str, str]]] = {}
-    for one in copies:
-        database, server = ("database", one.database), ("server", one.server.casefold())
+    for copy in copies:
+        database, server = ("database", copy.database), ("server", copy.server.casefold())
         neighbours.setdefault(database, []).append(server)
         neighbours.setdefault(server, []).append(database)
     waiting = [next(iter(neighbours))]

@@ -90,10 +90,10 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         state = states.setdefault(run.server.partition(".")[0].casefold() or only, {})
         for name in _overtaken(run):
             state.pop(name, None)
-        said: dict[str, list[_Setting]] = {}
-        for name, one in _sayings(run):
-            said.setdefault(name, []).append(one)
-        state.update(said)
+        reported: dict[str, list[_Setting]] = {}
+        for name, setting in _sayings(run):
+            reported.setdefault(name, []).append(setting)
+        state.update(reported)
     lines = {run.server.partition(".")[0].casefold(): run.server_line for run in runs}
     for key, state in states.items():
         if key in names and "workload.product" in state:
@@ -101,7 +101,8 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         for name, many in state.items():
             item = names.get(key, THIS_MACHINE) if name.startswith("nodes.") else None
             yield from (
-                Observation(field=name, value=one.value, source=Source(evidence.name, one.line, one.place), item=item) for one in many
+                Observation(field=name, value=setting.value, source=Source(evidence.name, setting.line, setting.place), item=item)
+                for setting in many
             )
 
 

@@ -44,7 +44,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield what the file names; raise `UnreadableEvidence` when it is damaged or in an encoding that is not known."""
     root = read_xml(_in_utf8(evidence), "utf-8")
     cluster = root.child("cluster")
-    servers = [one for one in root.children if one.tag == "server"]
+    servers = [child for child in root.children if child.tag == "server"]
     shown = cluster if cluster is not None else next(iter(servers), None)
     if shown is None:
         raise UnreadableEvidence("it defines no cluster or server", Place(evidence.name, root.line), "collect `clp.conf` again")
@@ -53,7 +53,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     name = plain_words(written.text) if written is not None else None
     if written is not None and name is not None:
         yield Observation("cluster.name", name, Source(evidence.name, written.line, "cluster/name"))
-    names = [machine_name(one.get("name")) for one in servers]
+    names = [machine_name(server.get("name")) for server in servers]
     if names and all(names):
         yield Listed("nodes", tuple(dict.fromkeys(names)), Source(evidence.name, servers[0].line, "server"))
 

@@ -79,7 +79,7 @@ def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
         yield from _quorum(quorum)
     for resource in objects["resource"]:
         yield from _resource(resource)
-    types = ((one.word("ResourceType"), Source(one.file, (one.get("ResourceType") or one).line)) for one in objects["resource"])
+    types = ((entry.word("ResourceType"), Source(entry.file, (entry.get("ResourceType") or entry).line)) for entry in objects["resource"])
     yield from shown_by("resource_type", types)
     yield from _failback(objects["group"])
     for volume in objects["shared-volume"][:1]:
@@ -118,8 +118,8 @@ def _quorum(quorum: Thing) -> Iterator[Observation]:
     else:
         model = _MODELS.get(kind)
     if model is not None and kind:
-        told = f"{kind}, {witness_type}" if witness_type else kind
-        yield observed("cluster.quorum", model, seen, "Get-ClusterQuorum QuorumType")._replace(written=told)
+        written = f"{kind}, {witness_type}" if witness_type else kind
+        yield observed("cluster.quorum", model, seen, "Get-ClusterQuorum QuorumType")._replace(written=written)
     votes = _WITNESSES.get(witness_type or model or "")
     if votes is not None:
         yield observed("cluster.witness.kind", votes, seen, "Get-ClusterQuorum QuorumResource")
@@ -148,8 +148,8 @@ def _resource(resource: Thing) -> Iterator[Observation]:
 def _failback(groups: Sequence[Thing]) -> Iterator[Observation]:
     """Yield whether any group returns by itself; that none does only of a list that has the cluster's own group, so nobody filtered it."""
     given = [found for group in groups if (found := group.get("AutoFailbackType")) is not None]
-    returning = [one for one in given if one.text == "1"]
+    returning = [setting for setting in given if setting.text == "1"]
     if returning:
         yield observed("cluster.failback", True, returning[0], "Get-ClusterGroup AutoFailbackType")
-    elif given and all(one.text == "0" for one in given) and any(group.word("Name") == _CORE_GROUP for group in groups):
+    elif given and all(setting.text == "0" for setting in given) and any(group.word("Name") == _CORE_GROUP for group in groups):
         yield observed("cluster.failback", False, given[0], "Get-ClusterGroup AutoFailbackType")

@@ -40,7 +40,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the lines say of the server that they name."""
-    said: dict[tuple[str, str], Told] = {}
+    values: dict[tuple[str, str], Told] = {}
     lines = lines_of(evidence, _AGAIN)
     # What stands above the first heading has lost its own; a name is the server's only with the line that follows it there.
     section = _EXCHANGE
@@ -50,41 +50,41 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             section, headed = line.strip(), True
         found = _PAIR.fullmatch(line)
         if found is not None and (headed or found[1] != "Name" or "Generation Time:" in "".join(lines[number : number + 1])):
-            said.setdefault((section, found[1]), Told(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
-    name = said.get((_EXCHANGE, "Name"))
+            values.setdefault((section, found[1]), Told(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
+    name = values.get((_EXCHANGE, "Name"))
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
-    build = said.get((_EXCHANGE, "Build Number"))
+    build = values.get((_EXCHANGE, "Build Number"))
     if build is not None:
         file = printed_object(evidence.name, {"FileVersion": (build.text, build.source.line or 1)})
         yield from setup_file(file, "Health Checker, Build Number", machine)
-    group = said.get((_EXCHANGE, "DAG Name"))
+    group = values.get((_EXCHANGE, "DAG Name"))
     if group is not None:
         topology: Value | _Absent = ABSENT if group.text == "Standalone Server" else "database-availability-group"
         yield Observation("workload.topology", topology, group.source)
-    yield from _system(said, machine)
-    kind_of = said.get((_HARDWARE, "Type"))
+    yield from _system(values, machine)
+    kind_of = values.get((_HARDWARE, "Type"))
     if kind_of is not None:
         yield from (
             Observation(field=field, value=value, source=kind_of.source, item=machine) for field, value in _TYPES.get(kind_of.text, ())
         )
-    vendor, model = said.get((_HARDWARE, "Manufacturer")), said.get((_HARDWARE, "Model"))
+    vendor, model = values.get((_HARDWARE, "Manufacturer")), values.get((_HARDWARE, "Model"))
     if vendor is not None and model is not None:
         yield from machine_kind(vendor, model, machine)
 
 
-def _system(said: dict[tuple[str, str], Told], machine: str) -> Iterator[Observation]:
+def _system(values: dict[tuple[str, str], Told], machine: str) -> Iterator[Observation]:
     # `Version` named the system before `Product Name` did.
     for title in ("Product Name", "Version"):
-        system = said.get((_SYSTEM, title))
+        system = values.get((_SYSTEM, title))
         release = release_in(system.text) if system is not None else None
         if system is not None and release is not None:
             for field, value in (("nodes.os.release", release), ("nodes.os.edition", edition_in(system.text))):
                 if value is not None:
                     yield Observation(field=field, value=value, source=system.source, item=machine, written=system.text)
             break
-    framework = said.get((_SYSTEM, ".NET Framework"))
+    framework = values.get((_SYSTEM, ".NET Framework"))
     number = re.match(r"4\.[0-9](?:\.[0-9])?(?![0-9.])", framework.text) if framework is not None else None
     if framework is not None and number is not None:
         yield Observation(field="nodes.dotnet", value=number[0], source=framework.source, item=machine)

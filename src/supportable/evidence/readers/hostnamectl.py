@@ -31,26 +31,26 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield what the lines say of the machine that they name."""
-    said: dict[str, Told] = {}
+    values: dict[str, Told] = {}
     for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _BEGINS):
         found = _PAIR.fullmatch(line)
         if found is not None:
-            said.setdefault(found[1], Told(found[2].strip(), Source(evidence.name, number, found[1])))
-    name = said.get("Static hostname")
+            values.setdefault(found[1], Told(found[2].strip(), Source(evidence.name, number, found[1])))
+    name = values.get("Static hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
-    for title, told in said.items():
+    for title, value in values.items():
         if title == "Operating System":
-            release = release_in_words(told.text, told.source, machine, with_pack=True)
-            yield from or_other_system(release, told.text, source=told.source, machine=machine)
+            release = release_in_words(value.text, value.source, machine, with_pack=True)
+            yield from or_other_system(release, value.text, source=value.source, machine=machine)
         elif title == "Virtualization":
-            yield from observed_by_name("evidence/virtualisation", told.text, told.source, machine)
-        elif title == "Architecture" and told.text in ARCHITECTURES:
+            yield from observed_by_name("evidence/virtualisation", value.text, value.source, machine)
+        elif title == "Architecture" and value.text in ARCHITECTURES:
             yield Observation(
-                field="nodes.os.architecture", value=ARCHITECTURES[told.text], source=told.source, item=machine, written=told.text
+                field="nodes.os.architecture", value=ARCHITECTURES[value.text], source=value.source, item=machine, written=value.text
             )
-    yield from machine_kind(said.get("Hardware Vendor"), said.get("Hardware Model"), machine)
+    yield from machine_kind(values.get("Hardware Vendor"), values.get("Hardware Model"), machine)
 
 
 READER = Reader(name="hostnamectl", reads="the output of `hostnamectl`", recognises=recognises, read=read)

@@ -101,9 +101,9 @@ def machine_kind(vendor: Told | None, model: Told | None, item: str) -> Iterator
         return
     if vendor is not None and words[1] and words[0].casefold() in _SERVER_MAKERS and not _NO_SERVER.search(words[1]):
         yield Observation(field="nodes.virtual", value=False, source=vendor.source, item=item, written=" ".join(words))
-    for field, told, text in (("hardware.vendor", vendor, words[0]), ("hardware.model", model, words[1])):
-        if told is not None and text and not _PLACEHOLDERS.fullmatch(text):
-            yield Observation(field, text, told.source)
+    for field, value, text in (("hardware.vendor", vendor, words[0]), ("hardware.model", model, words[1])):
+        if value is not None and text and not _PLACEHOLDERS.fullmatch(text):
+            yield Observation(field, text, value.source)
 
 
 def cloud_of_chassis(tag: Told | None, item: str) -> Iterator[Observation]:
@@ -142,5 +142,5 @@ def virtual_machine(vendor: str, model: str) -> str | None:
     return None
 
 
-def _words(told: Told | None) -> str:
-    return (plain_words(told.text) if told is not None and not _NUMBERED.match(told.text) else None) or ""
+def _words(value: Told | None) -> str:
+    return (plain_words(value.text) if value is not None and not _NUMBERED.match(value.text) else None) or ""

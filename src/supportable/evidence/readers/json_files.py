@@ -91,7 +91,7 @@ def is_null(node: Node | None, *path: str) -> bool:
 
 def rows(node: Node) -> list[Table]:
     """Return the objects of a list, or the one object."""
-    return [one for one in (node.items if isinstance(node, Items) else [node]) if isinstance(one, Table)]
+    return [item for item in (node.items if isinstance(node, Items) else [node]) if isinstance(item, Table)]
 
 
 def line_of(node: Node) -> int:

@@ -80,20 +80,20 @@ def _wrapped_uname(lines: list[str]) -> re.Match[str] | None:
     return _UNAME.fullmatch(" ".join(line.strip() for line in lines)) if len(lines) == 2 and lines[1].endswith("GNU/Linux") else None
 
 
-def _firmware(part: str, told: Told) -> Iterator[Observation]:
+def _firmware(part: str, value: Told) -> Iterator[Observation]:
     """Yield what one value of the firmware says; of its versions and dates only what names a cloud or a hypervisor."""
     if part == "sys_vendor":
-        yield from machine_kind(told, None, THIS_MACHINE)
+        yield from machine_kind(value, None, THIS_MACHINE)
     elif part == "product_name":
-        yield from machine_kind(None, told, THIS_MACHINE)
+        yield from machine_kind(None, value, THIS_MACHINE)
     elif part in ("bios_vendor", "board_vendor"):
         # Another product may have written it (`Bochs` under KVM), so it tells that the machine is virtual and not under what.
-        if virtual_machine(told.text.casefold(), "") is not None:
-            yield Observation(field="nodes.virtual", value=True, source=told.source, item=THIS_MACHINE)
-    elif part == "product_version" and told.text.startswith("Hyper-V"):
-        yield from machine_kind(None, told, THIS_MACHINE)
+        if virtual_machine(value.text.casefold(), "") is not None:
+            yield Observation(field="nodes.virtual", value=True, source=value.source, item=THIS_MACHINE)
+    elif part == "product_version" and value.text.startswith("Hyper-V"):
+        yield from machine_kind(None, value, THIS_MACHINE)
     elif part == "chassis_asset_tag":
-        yield from cloud_of_chassis(told, THIS_MACHINE)
+        yield from cloud_of_chassis(value, THIS_MACHINE)
 
 
 def _name(name: str, source: Source) -> Iterator[Observation]:

@@ -58,15 +58,15 @@ def _table(table: str) -> dict[str, Name]:
     tree, _ = read_marked((_FOLDER / f"{table}.yaml").read_bytes(), f"names/{table}.yaml")
     entries = tree.get("entries") if isinstance(tree, Table) else None
     sources = tree.get("sources") if isinstance(tree, Table) else None
-    titles = {key.text: _word(one, "title") for key, one in sources.pairs} if isinstance(sources, Table) else {}
+    titles = {key.text: _word(source, "title") for key, source in sources.pairs} if isinstance(sources, Table) else {}
     found: dict[str, Name] = {}
     for entry in entries.items if isinstance(entries, Items) else []:
         if isinstance(entry, Table):
             values = {
                 key.text: _value(key.text, node.text) for key, node in entry.pairs if key.text not in _ENTRY and isinstance(node, Scalar)
             }
-            told = f"names/{table}.yaml: {titles.get(_word(entry, 'source'), '')}, {_word(entry, 'place')}"
-            found[fold(_word(entry, "name"))] = Name(values, told)
+            citation = f"names/{table}.yaml: {titles.get(_word(entry, 'source'), '')}, {_word(entry, 'place')}"
+            found[fold(_word(entry, "name"))] = Name(values, citation)
     return found
 
 

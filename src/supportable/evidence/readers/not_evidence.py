@@ -41,6 +41,6 @@ def not_evidence(evidence: Evidence) -> str | None:
     >>> not_evidence(Evidence("a.md", b"---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
     "it contains product life-cycle dates, not evidence"
     """
-    if any(one.search(evidence.head) for one in _DATES):
+    if any(pattern.search(evidence.head) for pattern in _DATES):
         return "it contains product life-cycle dates, not evidence: import it with `supportable policy import-dates`"
-    return next((told for form, told in _KNOWN if form.search(evidence.head)), None)
+    return next((reason for form, reason in _KNOWN if form.search(evidence.head)), None)

@@ -25,34 +25,34 @@ _HAS = (re.compile(rb"(?:\A|\n)(?:ID|PRETTY_NAME)="), re.compile(rb"(?:\A|\n)(?:
 def recognises(evidence: Evidence) -> bool:
     """Text of assignments alone, among them PRETTY_NAME, or ID and a name or version."""
     head = plain(evidence.head)
-    return all(one.search(head) for one in _HAS) and _ONLY_ASSIGNMENTS.match(head[:4000].rpartition(b"\n")[0] or head) is not None
+    return all(pattern.search(head) for pattern in _HAS) and _ONLY_ASSIGNMENTS.match(head[:4000].rpartition(b"\n")[0] or head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield what ID and VERSION_ID say; raise `UnreadableEvidence` for a system that no table of names knows."""
-    said: dict[str, tuple[str, int]] = {}
+    values: dict[str, tuple[str, int]] = {}
     for number, line in enumerate(lines_of(evidence, "collect `/etc/os-release` again"), 1):
         found = _ASSIGNMENT.fullmatch(line)
         if found is not None:
-            said[found[1]] = (found[3], number)
-    identity, version = said.get("ID", ("", 0)), said.get("VERSION_ID", ("", 0))
-    source, called = Source(evidence.name, version[1] or 1, "ID and VERSION_ID"), said.get("NAME", said.get("PRETTY_NAME", ("", 0)))[0]
+            values[found[1]] = (found[3], number)
+    identity, version = values.get("ID", ("", 0)), values.get("VERSION_ID", ("", 0))
+    source, called = Source(evidence.name, version[1] or 1, "ID and VERSION_ID"), values.get("NAME", values.get("PRETTY_NAME", ("", 0)))[0]
     release = list(release_of(identity[0], version[0], source, THIS_MACHINE, called=called))
-    if not (identity[0] and version[0]) and "PRETTY_NAME" in said:
-        words, at = said["PRETTY_NAME"]
+    if not (identity[0] and version[0]) and "PRETTY_NAME" in values:
+        words, at = values["PRETTY_NAME"]
         release = list(release_in_words(words, Source(evidence.name, at, "PRETTY_NAME"), THIS_MACHINE, with_pack=True))
     yield from release
-    if release and said.get("VARIANT_ID", ("", 0))[0] == "sles-sap":
-        yield Observation("nodes.os.edition", "for-sap", Source(evidence.name, said["VARIANT_ID"][1], "VARIANT_ID"), THIS_MACHINE)
+    if release and values.get("VARIANT_ID", ("", 0))[0] == "sles-sap":
+        yield Observation("nodes.os.edition", "for-sap", Source(evidence.name, values["VARIANT_ID"][1], "VARIANT_ID"), THIS_MACHINE)
     if not release:
-        system = f"{identity[0]} {version[0]}".strip() or said.get("PRETTY_NAME", ("", 0))[0]
-        told = "ID and VERSION_ID are missing or empty"
+        system = f"{identity[0]} {version[0]}".strip() or values.get("PRETTY_NAME", ("", 0))[0]
+        reason = "ID and VERSION_ID are missing or empty"
         if system:
             other = other_system(system, Source(evidence.name, identity[1] or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
-            told = other.reason
+            reason = other.reason
             yield other
         hint = "if it is equivalent to a release in `supportable facts --fields`, set that release in a deployment file"
-        raise UnreadableEvidence(told, Place(evidence.name, identity[1] or 1), hint)
+        raise UnreadableEvidence(reason, Place(evidence.name, identity[1] or 1), hint)
 
 
 READER = Reader(name="os-release", reads="the file `/etc/os-release`", recognises=recognises, read=read)

@@ -21,5 +21,5 @@ def or_other_system(found: Iterable[Observation], words: str, *, source: Source,
     """Yield what was found of the system that the words name, and that its release is unknown if that is not among it."""
     seen = list(found)
     yield from seen
-    if all(one.field != _RELEASE for one in seen):
+    if all(observation.field != _RELEASE for observation in seen):
         yield other_system(words, source, machine=machine)

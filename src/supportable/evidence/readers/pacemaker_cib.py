@@ -97,9 +97,9 @@ def _words_in(section: Element) -> Iterator[Line]:
     """Yield the text between the entries of a section: a CIB has none, so it stands for what was left out (`...`, `(snip)`)."""
     waiting = [section]
     while waiting:
-        one = waiting.pop()
-        yield one.line, one.text
-        waiting += one.children
+        element = waiting.pop()
+        yield element.line, element.text
+        waiting += element.children
 
 
 def _options(config: Element, file: str, *, older: bool, whole: bool) -> Iterator[Observation]:
@@ -148,15 +148,19 @@ def _settings(config: Element, *, whole: bool) -> _Settings:
     settings = _Settings()
     pairs = {pair.get("id"): pair for pair in config.all("nvpair") if pair.get("id")}
     # A set that was lost may come before any but the first.
-    sets = [one for one in config.children if one.tag == "cluster_property_set" and (whole or one.get("id") == _BOOTSTRAP)]
-    ids = {one.get("id") for one in sets if one.get("id")}
-    for one in sorted(sets, key=lambda one: (one.get("id") != _BOOTSTRAP, -_score(one.get("score")))):
-        reference = one.get("id-ref")
+    sets = [
+        property_set
+        for property_set in config.children
+        if property_set.tag == "cluster_property_set" and (whole or property_set.get("id") == _BOOTSTRAP)
+    ]
+    ids = {property_set.get("id") for property_set in sets if property_set.get("id")}
+    for property_set in sorted(sets, key=lambda property_set: (property_set.get("id") != _BOOTSTRAP, -_score(property_set.get("score")))):
+        reference = property_set.get("id-ref")
         if reference is not None:
             settings.whole &= reference in ids
             continue
-        conditional = one.child("rule") is not None
-        for written in one.children:
+        conditional = property_set.child("rule") is not None
+        for written in property_set.children:
             if written.tag != "nvpair":
                 continue
             pair = pairs.get(written.get("id-ref"), written) if written.get("id-ref") else written
@@ -180,21 +184,21 @@ def _score(text: str | None) -> int:
 
 
 def _fencing_devices(resources: Element, file: str) -> Observation:
-    templates = {one.get("id"): one.get("type") for one in resources.all("template") if one.get("class") == "stonith"}
+    templates = {template.get("id"): template.get("type") for template in resources.all("template") if template.get("class") == "stonith"}
     agents = [
-        one.get("type") if one.get("class") == "stonith" else templates[one.get("template")]
-        for one in resources.all("primitive")
-        if one.get("class") == "stonith" or (one.get("template") is not None and one.get("template") in templates)
+        resource.get("type") if resource.get("class") == "stonith" else templates[resource.get("template")]
+        for resource in resources.all("primitive")
+        if resource.get("class") == "stonith" or (resource.get("template") is not None and resource.get("template") in templates)
     ]
-    count, told = counted(agents)
-    return Observation("cluster.fencing_devices", count, Source(file, resources.line, f"primitives of class stonith{told}"))
+    count, note = counted(agents)
+    return Observation("cluster.fencing_devices", count, Source(file, resources.line, f"primitives of class stonith{note}"))
 
 
 def _on_dlm(resources: Element, file: str) -> Iterator[Observation]:
-    for one in resources.all("primitive"):
-        mounts = any(pair.get("name") == "fstype" and pair.get("value") in _FILE_SYSTEMS_ON_DLM for pair in one.all("nvpair"))
-        if one.get("class") == "ocf" and one.get("type") == "Filesystem" and mounts:
-            yield Observation("cluster.resilient_storage", True, Source(file, one.line, f"primitive of type {one.get('type')}"))
+    for resource in resources.all("primitive"):
+        mounts = any(pair.get("name") == "fstype" and pair.get("value") in _FILE_SYSTEMS_ON_DLM for pair in resource.all("nvpair"))
+        if resource.get("class") == "ocf" and resource.get("type") == "Filesystem" and mounts:
+            yield Observation("cluster.resilient_storage", True, Source(file, resource.line, f"primitive of type {resource.get('type')}"))
             return
 
 

@@ -39,13 +39,13 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
     first, stacked = 0, False
     controller, named, place = "", 0, "nodes"
     for number, words in _statements(lines):
-        title, _, told = words.partition(": ")
+        title, _, text = words.partition(": ")
         if title == "Stack" and configured is None:
             stacked = True
             yield Observation("cluster.service", "pacemaker", Source(file, number, title))
-            yield from _told("cluster.stack", told.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
+            yield from _told("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
         elif title in _TITLES and configured is None:
-            yield from _told(_TITLES[title], told, Source(file, number, title))
+            yield from _told(_TITLES[title], text, Source(file, number, title))
         elif found := _CONTROLLER.fullmatch(words):
             if not stacked and found["version"]:
                 yield Observation("cluster.service", "pacemaker", Source(file, number, "Current DC"))
@@ -80,8 +80,8 @@ def _statements(lines: list[str]) -> Iterator[Line]:
     for number, line in enumerate(lines, 1):
         words = " ".join(line.split()).lstrip("*\u2022 ")
         if words.startswith(("Current DC:", "Online: [", "OFFLINE: [")):
-            longer = accumulate((one.strip() for one in lines[number : number + 3]), "{} {}".format, initial=words)
-            words = next((one for one in longer if _CONTROLLER.fullmatch(one) or _NAMES.fullmatch(one)), words)
+            longer = accumulate((rest.strip() for rest in lines[number : number + 3]), "{} {}".format, initial=words)
+            words = next((candidate for candidate in longer if _CONTROLLER.fullmatch(candidate) or _NAMES.fullmatch(candidate)), words)
         yield from ((number, part) for part in _GLUED.split(words))
 
 

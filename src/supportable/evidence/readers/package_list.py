@@ -52,7 +52,7 @@ def recognises(evidence: Evidence) -> bool:
     lines = [line.strip() for line in text.split("\n") if line.strip() and not line.startswith(_TITLES)]
     if len(evidence.data) > len(evidence.head):
         lines = lines[:-1]
-    form = next((one for one in _FORMS if any(one.fullmatch(line) for line in lines[:5])), None)
+    form = next((pattern for pattern in _FORMS if any(pattern.fullmatch(line) for line in lines[:5])), None)
     return form is not None and sum(form.fullmatch(line) is not None for line in lines) * 10 >= len(lines) * 8
 
 

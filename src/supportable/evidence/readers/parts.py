@@ -44,14 +44,14 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
         lines += evidence.data.count(b"\n", counted, header.end())
         counted = header.end()
         data = evidence.data[header.end() : after.start() if after else len(evidence.data)]
-        told = header[2].decode("utf-8", "replace").strip()
+        title = header[2].decode("utf-8", "replace").strip()
         if (
-            (header[1] in _READ or told == "Virtualization")
+            (header[1] in _READ or title == "Virtualization")
             and data.strip()
             and not _NOT_THERE.search(header[2])
             and not _NOT_THERE.match(data.strip())
         ):
-            found.append(Part(f"{evidence.name}/{_named(told)}", data.strip(b"\r\n") + b"\n", lines + _blank_lines(data)))
+            found.append(Part(f"{evidence.name}/{_named(title)}", data.strip(b"\r\n") + b"\n", lines + _blank_lines(data)))
     return tuple(found)
 
 
@@ -60,13 +60,13 @@ def _blank_lines(data: bytes) -> int:
     return data[: len(data) - len(data.lstrip(b"\r\n"))].count(b"\n")
 
 
-def _named(told: str) -> str:
+def _named(title: str) -> str:
     """Return the path that a section holds, or the name of its command without folder and options.
 
     >>> _named("/etc/os-release"), _named("/usr/bin/systemd-detect-virt")
     ('etc/os-release', 'systemd-detect-virt')
     """
-    words = told.split()
+    words = title.split()
     first = words[0] if words else "part"
     if first.startswith(("/etc/", "/proc/", "/sys/", "/run/")):
         return first.lstrip("/")

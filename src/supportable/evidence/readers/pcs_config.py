@@ -59,7 +59,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what is configured; raise `UnreadableEvidence` when it is not text, or a line kept it from saying what there is."""
     listed = _sections(lines_of(evidence, _AGAIN))
-    sections = {one.title: one for one in reversed(listed)}
+    sections = {section.title: section for section in reversed(listed)}
     last = listed[-1].title if listed else ""
     file, understanding = evidence.name, Understanding(evidence.name, _AGAIN)
     yield Observation("cluster.service", "pacemaker", Source(file, listed[0].line if listed else 1, "pcs config"))
@@ -106,18 +106,18 @@ def _may_end_with(properties: _Section, listed: list[_Section]) -> bool:
 
 def _fencing(listed: list[_Section], file: str, understanding: Understanding) -> Iterator[Observation]:
     """Yield how many fencing devices there are; without their heading there is none if nothing stands where it would."""
-    titles = [one.title for one in listed]
+    titles = [section.title for section in listed]
     if "Stonith Devices" in titles:
         fencing = listed[titles.index("Stonith Devices")]
         if fencing is not listed[-1] and understanding.of(fencing.lines, FENCING_DEVICE, VALUES):
-            count, told = counted([device[1] for _, text in fencing.lines if (device := FENCING_DEVICE.fullmatch(text)) is not None])
-            yield Observation("cluster.fencing_devices", count, Source(file, fencing.line, f"Stonith Devices{told}"))
+            count, note = counted([device[1] for _, text in fencing.lines if (device := FENCING_DEVICE.fullmatch(text)) is not None])
+            yield Observation("cluster.fencing_devices", count, Source(file, fencing.line, f"Stonith Devices{note}"))
         return
-    before = [one for one in listed if one.title in ("Pacemaker Nodes", "Resources")]
+    before = [section for section in listed if section.title in ("Pacemaker Nodes", "Resources")]
     if titles[:3] != ["Cluster Name", "Corosync Nodes", "Pacemaker Nodes"] or before[-1] is listed[-1]:
         return
     if understanding.of(before[0].lines[:1], _NAMES) and all(
-        understanding.of(lines, _RESOURCE, VALUES) for lines in (before[0].lines[1:], *(one.lines for one in before[1:]))
+        understanding.of(lines, _RESOURCE, VALUES) for lines in (before[0].lines[1:], *(section.lines for section in before[1:]))
     ):
         yield Observation("cluster.fencing_devices", 0, Source(file, before[-1].line, "no Stonith Devices"))
 

@@ -45,16 +45,16 @@ def quorum_device(lines: Sequence[Line], file: str, understanding: Understanding
 
     Without an `understanding` nothing is concluded from what does not stand there.
     """
-    said = {text.strip(): number for number, text in lines}
-    opened = said.get("Device:")
-    if opened is None or not any(text.startswith("Model: ") for text in said):
+    line_of = {text.strip(): number for number, text in lines}
+    opened = line_of.get("Device:")
+    if opened is None or not any(text.startswith("Model: ") for text in line_of):
         return
     yield Observation("cluster.quorum_devices", 1, Source(file, opened, "Device"))
     for text, on in _HEURISTICS.items():
-        if "Heuristics:" in said and text in said:
-            yield Observation("cluster.quorum_device_heuristics", on, Source(file, said[text], "Heuristics, mode"))
-    model = all(any(text.startswith(option) for text in said) for option in _OF_MODEL)
-    if "Heuristics:" not in said and model and understanding is not None and understanding.of(lines, _PAIR, _TITLE):
+        if "Heuristics:" in line_of and text in line_of:
+            yield Observation("cluster.quorum_device_heuristics", on, Source(file, line_of[text], "Heuristics, mode"))
+    model = all(any(text.startswith(option) for text in line_of) for option in _OF_MODEL)
+    if "Heuristics:" not in line_of and model and understanding is not None and understanding.of(lines, _PAIR, _TITLE):
         yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, opened, "Device, no Heuristics"))
 
 

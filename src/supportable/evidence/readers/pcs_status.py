@@ -53,14 +53,14 @@ def read(evidence: Evidence) -> Iterator[Found]:
     lines = lines_of(evidence, _AGAIN)
     understanding = Understanding(evidence.name, _AGAIN)
     found = list(cluster_status(lines, evidence.name))
-    fields = {one.field for one in found if isinstance(one, Observation)}
+    fields = {entry.field for entry in found if isinstance(entry, Observation)}
     if "cluster.service" not in fields:
         running = next((number for number, line in enumerate(lines, 1) if _ONLINE.match(line.strip())), None)
         if running is not None:
             yield Observation("cluster.service", "pacemaker", Source(evidence.name, running, "Online"))
     daemons = list(_daemons(lines, evidence.name, understanding, above=found))
-    whole = any(isinstance(one, Listed) for one in daemons)
-    yield from (one for one in found if not (whole and isinstance(one, Observation) and one.field == "nodes"))
+    whole = any(isinstance(entry, Listed) for entry in daemons)
+    yield from (entry for entry in found if not (whole and isinstance(entry, Observation) and entry.field == "nodes"))
     yield from _fencing(lines, evidence.name, understanding)
     yield from daemons
     understanding.settle()
@@ -83,8 +83,8 @@ def _fencing(lines: list[str], file: str, understanding: Understanding) -> Itera
         words = line.strip()
         if line[:1].isalpha() and _HEADING.fullmatch(words):
             if understanding.of(listed, _RESOURCE, _SET, _INSTANCES):
-                count, told = counted(list(agents.values()))
-                yield Observation("cluster.fencing_devices", count, Source(file, opened, f"resources of class stonith{told}"))
+                count, note = counted(list(agents.values()))
+                yield Observation("cluster.fencing_devices", count, Source(file, opened, f"resources of class stonith{note}"))
             return
         clone = _SET.fullmatch(words)
         if _BUNDLE.match(words) or (clone and not _PROMOTABLE.search(words) and not _shows_its_agent(clone[1], lines[number : number + 1])):
@@ -110,9 +110,9 @@ def _daemons(lines: list[str], file: str, understanding: Understanding, *, above
             names += [machine_name(name) for name in _DAEMON.findall(line)]
         elif section and line.strip().startswith("sbd: active/"):
             yield Observation("cluster.sbd", True, Source(file, number, "Daemon Status, sbd"))
-    if names and not any(isinstance(one, Listed) for one in above):
+    if names and not any(isinstance(entry, Listed) for entry in above):
         # Nothing but the next section, or the same nodes above, shows that the text did not break off among them.
-        same = set(names) == {one.item for one in above if isinstance(one, Observation) and one.source.place == "nodes"}
+        same = set(names) == {entry.item for entry in above if isinstance(entry, Observation) and entry.source.place == "nodes"}
         ends = section != "PCSD Status:" or same
         yield from nodes_named(names, Source(file, opened, "PCSD Status"), whole=understanding.of(asked, _DAEMONS) and ends)
 

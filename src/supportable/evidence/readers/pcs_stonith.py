@@ -39,8 +39,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     agents: list[str | None] = [device[1] for _, line in lines if (device := form.fullmatch(line))]
     named = form is FENCING_DEVICE or not agents or "stonith" in evidence.name.rpartition("/")[2]
     if named and understanding.of(lines, form, *others):
-        count, told = counted(agents)
-        yield Observation("cluster.fencing_devices", count, source._replace(place=f"pcs stonith{told}"))
+        count, note = counted(agents)
+        yield Observation("cluster.fencing_devices", count, source._replace(place=f"pcs stonith{note}"))
     understanding.settle()
 
 

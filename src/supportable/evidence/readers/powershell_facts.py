@@ -47,11 +47,11 @@ def observed_rows(things: Sequence[tuple[str, Thing]], *, whole: bool) -> Iterat
     Nothing shows whether other Exchange servers stood above, so one alone is not taken for a node of the cluster.
     """
     servers = any(kind == "exchange-server" for kind, _ in things)
-    found = (one for one in observed_objects(things) if not (servers and isinstance(one, Observation) and one.item is not None))
+    found = (entry for entry in observed_objects(things) if not (servers and isinstance(entry, Observation) and entry.item is not None))
     if whole:
         return found
     # A host whose line was not understood may have another version.
-    return of_a_part(one for one in found if not (isinstance(one, Observation) and one.field == "nodes.hypervisor_version"))
+    return of_a_part(entry for entry in found if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version"))
 
 
 def _exchange(objects: Objects) -> Iterator[Found]:
@@ -78,11 +78,11 @@ def _windows(objects: Objects) -> Iterator[Observation]:
     for system in objects["computer-system"]:
         yield from windows.computer_system(system, "Win32_ComputerSystem", windows.named_machine(system, "Name"))
     yield from windows.services(objects["service"])
-    for kind, says in (
+    for kind, observe in (
         ("enclosure", windows.enclosure),
         ("feature", windows.windows_feature),
         ("device-guard", windows.device_guard),
         ("forest", windows.forest),
     ):
         for thing in objects[kind]:
-            yield from says(thing)
+            yield from observe(thing)

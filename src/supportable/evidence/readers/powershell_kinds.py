@@ -177,4 +177,4 @@ def command_of(file: str) -> str:
     """
     words = file.rpartition("/")[2].casefold()
     stages = [stage.strip("_").partition("_")[0] for stage in words.split("|")]
-    return words if words.startswith("win32_") else next((one for one in reversed(stages) if not _HANDS_ON.fullmatch(one)), "")
+    return words if words.startswith("win32_") else next((stage for stage in reversed(stages) if not _HANDS_ON.fullmatch(stage)), "")

@@ -118,7 +118,7 @@ def _completed(name: str, cell: str) -> str:
 
 def _goes_on(kind: str, line: str) -> bool:
     """Whether a line that is no row may hold the rest of the type above it, as `-Wrap` and mail programs break it."""
-    longer = (one.removeprefix(kind).split()[0] for one in _RESOURCE_TYPES if one.startswith(f"{kind} "))
+    longer = (name.removeprefix(kind).split()[0] for name in _RESOURCE_TYPES if name.startswith(f"{kind} "))
     return bool(kind) and any(word in line for word in longer)
 
 
@@ -129,10 +129,10 @@ def _head(lines: list[str], dashes: re.Pattern[str]) -> tuple[int, list[str], li
             starts = [found.start() for found in re.finditer("-+", line)]
             if _WITHOUT_TITLES.match("\n".join(lines)):
                 return at + 1, ["Name", "State", "Type"], starts
-            titles = next((one for one in reversed(lines[:at]) if one.strip() and not _SECOND_TITLES.fullmatch(one)), "")
+            titles = next((above for above in reversed(lines[:at]) if above.strip() and not _SECOND_TITLES.fullmatch(above)), "")
             if titles:
                 words = _titles(titles)
-                return at + 1, words if len(words) == len(starts) else [one.replace(" ", "") for one in _cut(titles, starts)], starts
+                return at + 1, words if len(words) == len(starts) else [title.replace(" ", "") for title in _cut(titles, starts)], starts
     return next(((number, _titles(line), []) for number, line in enumerate(lines, 1) if _form(_titles(line)) is not None), None)
 
 

@@ -125,11 +125,11 @@ def _kind(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     if virtual is None or virtual.text != "false":
         return
     vendor, model = scalar(facts, "dmi", "manufacturer"), scalar(facts, "dmi", "product", "name")
-    told = [
-        Told(one.text, _source(file, one, name)) if one is not None else None
-        for one, name in ((vendor, "dmi.manufacturer"), (model, "dmi.product.name"))
+    firmware = [
+        Told(fact.text, _source(file, fact, name)) if fact is not None else None
+        for fact, name in ((vendor, "dmi.manufacturer"), (model, "dmi.product.name"))
     ]
-    yield from machine_kind(told[0], told[1], machine)
+    yield from machine_kind(firmware[0], firmware[1], machine)
 
 
 def _source(file: str, node: Scalar, place: str) -> Source:

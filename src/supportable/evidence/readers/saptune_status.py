@@ -27,10 +27,10 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what it says of virtualisation; raise `UnreadableEvidence` when it is not JSON."""
     tree = read_json(evidence, "run `saptune --format json status` again and save its output")
-    told = scalar(tree, "result", "virtualization")
-    if told is not None:
+    value = scalar(tree, "result", "virtualization")
+    if value is not None:
         yield from observed_by_name(
-            "evidence/virtualisation", told.text, Source(evidence.name, line_of(told), "result.virtualization"), THIS_MACHINE
+            "evidence/virtualisation", value.text, Source(evidence.name, line_of(value), "result.virtualization"), THIS_MACHINE
         )
 
 

@@ -25,8 +25,8 @@ _CLUSTER_TYPES = {"wsfc": "mscs"}
 def sql_server(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
     """Yield what the objects of one output say."""
     instances = objects["sql-instance"]
-    clustered = [one for one in instances if one.word("ClusterName") or one.word("HADR_Enabled") == "1"]
-    for instance in clustered or [one for one in instances if not one.word("Edition").startswith("Express")]:
+    clustered = [instance for instance in instances if instance.word("ClusterName") or instance.word("HADR_Enabled") == "1"]
+    for instance in clustered or [instance for instance in instances if not instance.word("Edition").startswith("Express")]:
         yield from _instance(instance)
     for group in objects["sql-group"]:
         yield from _group(group)
@@ -83,11 +83,11 @@ def _replicas(replicas: Sequence[Thing]) -> Iterator[Observation]:
     if replicas:
         yield from _in_a_group(replicas[0], command)
     for own in groups.values():
-        first, modes = next(iter(own.values())), [one.word("AvailabilityMode") for one in own.values()]
+        first, modes = next(iter(own.values())), [member.word("AvailabilityMode") for member in own.values()]
         if "ConfigurationOnly" in modes:
             yield observed("workload.configuration_only_replica", True, first, f"{command} AvailabilityMode")
         # Without the name of the group, a second primary shows a second group.
-        if len(own) > 1 and "" not in own and sum(one.word("Role") == "Primary" for one in own.values()) == 1:
+        if len(own) > 1 and "" not in own and sum(member.word("Role") == "Primary" for member in own.values()) == 1:
             yield observed("workload.replicas", len(own), first, command)
             if all(mode.endswith(("Commit", "Only")) for mode in modes):
                 yield observed("workload.synchronous_replicas", modes.count("SynchronousCommit"), first, f"{command} AvailabilityMode")

@@ -152,10 +152,10 @@ def _members(result: Result, file: str) -> Iterator[Observation | Listed]:
 def _groups(rows: Sequence[Row], file: str) -> Iterator[Observation]:
     """Yield the kinds of the groups: a kind counts if one group is of it. A distributed group has no cluster of its own."""
     for title, field in _GROUP_FLAGS.items():
-        said = [row for row in rows if title in row and (len(row.keys() & {*_GROUP_FLAGS, "clustertypedesc"}) > 1 or "agname" in row)]
-        said = said or [row for row in rows if title == "basicfeatures" and title in row]
-        if said:
-            row = next((row for row in said if _is_set(row, title)), said[0])
+        matching = [row for row in rows if title in row and (len(row.keys() & {*_GROUP_FLAGS, "clustertypedesc"}) > 1 or "agname" in row)]
+        matching = matching or [row for row in rows if title == "basicfeatures" and title in row]
+        if matching:
+            row = next((row for row in matching if _is_set(row, title)), matching[0])
             source = Source(file, row[title].line, "availability_groups")
             yield Observation("workload.topology", "availability-group", source)
             yield Observation(field, _is_set(row, title), source)

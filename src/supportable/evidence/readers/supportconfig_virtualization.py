@@ -28,9 +28,9 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the section says."""
     lines = unbroken(lines_of(evidence, "run supportconfig again"), _PAIR)
-    said = {pair[1]: Told(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))}
-    found = list(machine_kind(said["Manufacturer"], said.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in said else []
-    identity, hypervisor = said.get("Identity"), said.get("Hypervisor")
+    values = {pair[1]: Told(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))}
+    found = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
+    identity, hypervisor = values.get("Identity"), values.get("Hypervisor")
     if identity is not None and identity.text.startswith("Virtual Machine"):
         found = [observation for observation in found if observation.item is not None]
         if hypervisor is not None and all(observation.field != "nodes.hypervisor" for observation in found):

@@ -51,19 +51,19 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield what the lines say of the machine that they name."""
     lines = _rejoined(lines_of(evidence, "run `systeminfo` again and save its output"))
-    said = _titled(lines, evidence.name) if _OPENS.search(plain(evidence.head)) else _translated(lines, evidence.name)
-    name = said.get("Host Name")
+    values = _titled(lines, evidence.name) if _OPENS.search(plain(evidence.head)) else _translated(lines, evidence.name)
+    name = values.get("Host Name")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
-    yield from _system(said, machine)
-    role = said.get("OS Configuration")
+    yield from _system(values, machine)
+    role = values.get("OS Configuration")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
         yield Observation(
             field="nodes.domain_role", value=DOMAIN_ROLE_WORDS[role.text.casefold()], source=role.source, item=machine, written=role.text
         )
-        yield from _domain(said.get("Domain"), role.text, machine)
-    vendor, model = said.get("System Manufacturer"), said.get("System Model")
+        yield from _domain(values.get("Domain"), role.text, machine)
+    vendor, model = values.get("System Manufacturer"), values.get("System Model")
     yield from machine_kind(vendor, model, machine)
 
 
@@ -77,12 +77,12 @@ def _rejoined(lines: list[str]) -> list[str]:
 
 
 def _titled(lines: list[str], file: str) -> dict[str, Told]:
-    said: dict[str, Told] = {}
+    values: dict[str, Told] = {}
     for number, line in unbroken(lines, _BEGINS):
         found = _PAIR.fullmatch(line.rstrip())
         if found is not None:
-            said.setdefault(found[1], Told(found[2].strip(), Source(file, number, found[1])))
-    return said
+            values.setdefault(found[1], Told(found[2].strip(), Source(file, number, found[1])))
+    return values
 
 
 def _translated(lines: list[str], file: str) -> dict[str, Told]:
@@ -93,19 +93,19 @@ def _translated(lines: list[str], file: str) -> dict[str, Told]:
         if (found := _LINE.fullmatch(line.rstrip())) is not None
     ]
     titles = ("OS Name", "OS Version") if pairs and " Windows" in pairs[0].text else ("Host Name", "OS Name", "OS Version")
-    said = dict(zip(titles, pairs, strict=False))
-    version = _TRANSLATED_VERSION.fullmatch(said["OS Version"].text) if "OS Version" in said else None
+    values = dict(zip(titles, pairs, strict=False))
+    version = _TRANSLATED_VERSION.fullmatch(values["OS Version"].text) if "OS Version" in values else None
     if version is not None:
-        said["OS Version"] = said["OS Version"]._replace(text=f"{version[1]} {version[2] or 'N/A'} Build {version[3]}")
-    for at, one in enumerate(pairs):
-        if one.text in _ARCHITECTURES and at > len(titles) + 1:
-            said |= {"System Manufacturer": pairs[at - 2], "System Model": pairs[at - 1], "System Type": one}
+        values["OS Version"] = values["OS Version"]._replace(text=f"{version[1]} {version[2] or 'N/A'} Build {version[3]}")
+    for at, pair in enumerate(pairs):
+        if pair.text in _ARCHITECTURES and at > len(titles) + 1:
+            values |= {"System Manufacturer": pairs[at - 2], "System Model": pairs[at - 1], "System Type": pair}
             break
-    return said
+    return values
 
 
-def _system(said: dict[str, Told], machine: str) -> Iterator[Observation | Unrecognised]:
-    caption, version, kind = said.get("OS Name"), said.get("OS Version"), said.get("System Type")
+def _system(values: dict[str, Told], machine: str) -> Iterator[Observation | Unrecognised]:
+    caption, version, kind = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
     release = release_in(caption.text) if caption is not None else None
     # 2003 R2 has the same name as 2003, and only another property tells them apart.
     if caption is not None and release == "windows-server-2003":

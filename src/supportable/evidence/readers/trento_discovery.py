@@ -64,8 +64,8 @@ def _cluster(payload: Node, file: str) -> Iterator[Observation | Listed]:
     yield Observation("cluster.service", "pacemaker", Source(file, line_of(configuration), "Cib"))
     properties = at(configuration, "CrmConfig", "ClusterProperties")
     given: dict[str, tuple[str, Source]] = {}
-    for one in rows(properties) if properties is not None else []:
-        option, text = scalar(one, "Name"), scalar(one, "Value")
+    for entry in rows(properties) if properties is not None else []:
+        option, text = scalar(entry, "Name"), scalar(entry, "Value")
         if option is not None and text is not None:
             given.setdefault(option.text, (text.text, _source(file, text, f"property {option.text}")))
     if properties is not None:
@@ -77,7 +77,7 @@ def _cluster(payload: Node, file: str) -> Iterator[Observation | Listed]:
     if members is None:
         return
     named = [scalar(row, "Uname") for row in rows(members)]
-    names = [machine_name(one.text if one is not None else None) for one in named]
+    names = [machine_name(entry.text if entry is not None else None) for entry in named]
     if names and all(names):
         yield Listed("nodes", tuple(dict.fromkeys(names)), Source(file, line_of(members), "Cib Nodes"))
 
@@ -95,8 +95,8 @@ def _fencing(configuration: Node, primitives: Items, file: str) -> Iterator[Obse
             agent = scalar(node, "Type")
             agents += [agent.text if agent is not None else None] if kind is not None and kind.text == "stonith" else []
             waiting += [inner for _, inner in node.pairs if not isinstance(inner, Scalar)]
-    count, told = counted(agents)
-    yield Observation("cluster.fencing_devices", count, Source(file, line_of(primitives), f"primitives of class stonith{told}"))
+    count, note = counted(agents)
+    yield Observation("cluster.fencing_devices", count, Source(file, line_of(primitives), f"primitives of class stonith{note}"))
 
 
 def _source(file: str, node: Scalar, place: str) -> Source:

@@ -54,8 +54,8 @@ class Understanding:
     def settle(self) -> None:
         """Raise `UnreadableEvidence` with the first line that kept a reader from a conclusion; what it found before still counts."""
         if self._first is not None:
-            told = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
-            raise UnreadableEvidence(told, Place(self._file, self._first), self._again)
+            message = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
+            raise UnreadableEvidence(message, Place(self._file, self._first), self._again)
 
 
 def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | Listed]:
@@ -69,17 +69,17 @@ def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterato
 
 def of_a_part(found: Iterable[Found]) -> Iterator[Found]:
     """Yield what still follows where only a part was read: no list is whole, nothing is counted and nothing is absent."""
-    for one in found:
-        if isinstance(one, Listed):
-            yield from nodes_named(one.names, one.source, whole=False)
-        elif not (isinstance(one, (Observation, Hint)) and _by_absence(one)):
-            yield one
+    for entry in found:
+        if isinstance(entry, Listed):
+            yield from nodes_named(entry.names, entry.source, whole=False)
+        elif not (isinstance(entry, (Observation, Hint)) and _by_absence(entry)):
+            yield entry
 
 
-def _by_absence(one: Observation | Hint) -> bool:
+def _by_absence(entry: Observation | Hint) -> bool:
     """Whether a fact rests on lines that are not there; the place of a default says so (`no stonith-watchdog-timeout`)."""
-    of_no_group = (one.field, one.value) == ("cluster.failback", False)
-    return one.value is ABSENT or one.field in _COUNTS or of_no_group or (one.source.place or "").startswith("no ")
+    of_no_group = (entry.field, entry.value) == ("cluster.failback", False)
+    return entry.value is ABSENT or entry.field in _COUNTS or of_no_group or (entry.source.place or "").startswith("no ")
 
 
 def numbered(lines: Iterable[str], first: int = 1) -> list[Line]:

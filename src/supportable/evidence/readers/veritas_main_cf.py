@@ -61,36 +61,38 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     try:
         everything.extend(_clauses(evidence))
     except UnreadableEvidence:
-        if any(one.name and one.keyword in ("cluster", "system", "group") for one in everything):
+        if any(clause.name and clause.keyword in ("cluster", "system", "group") for clause in everything):
             yield from _defined(everything, evidence)
         raise
     yield from _defined(everything, evidence)
 
 
 def _defined(everything: list[_Clause], evidence: Evidence) -> Iterator[Observation | Listed]:
-    clauses = [one for one in everything if one.name]
-    named = [one for one in clauses if one.keyword in ("cluster", "system", "group")]
+    clauses = [clause for clause in everything if clause.name]
+    named = [clause for clause in clauses if clause.keyword in ("cluster", "system", "group")]
     if not named:
         raise UnreadableEvidence("it defines no cluster, system or group", Place(evidence.name, 1), _HINT)
-    clusters = [one for one in clauses if one.keyword == "cluster"]
+    clusters = [clause for clause in clauses if clause.keyword == "cluster"]
     first = (clusters or named)[0]
     yield Observation("cluster.service", "veritas-cluster-server", Source(evidence.name, first.line, first.keyword))
-    for one in clusters:
-        name = plain_words(one.name)
+    for cluster in clusters:
+        name = plain_words(cluster.name)
         if name is not None:
-            yield Observation("cluster.name", name, Source(evidence.name, one.line, "cluster"))
-    includes = [one for one in clauses if one.keyword == "include"]
-    files = [plain_words(re.split(r"[/\\]", one.name)[-1]) for one in includes]
+            yield Observation("cluster.name", name, Source(evidence.name, cluster.line, "cluster"))
+    includes = [clause for clause in clauses if clause.keyword == "include"]
+    files = [plain_words(re.split(r"[/\\]", include.name)[-1]) for include in includes]
     if files and all(files):
         joined = ", ".join(dict.fromkeys(file for file in files if file))
         yield Observation("cluster.configuration_includes", joined, Source(evidence.name, includes[0].line, "include"))
-    systems = [one for one in clauses if one.keyword == "system"]
-    names = [machine_name(one.name) for one in systems]
+    systems = [clause for clause in clauses if clause.keyword == "system"]
+    names = [machine_name(system.name) for system in systems]
     understanding = Understanding(evidence.name, _HINT)
     if names:
         only_types = all(file is not None and file.casefold().endswith("types.cf") for file in files)
-        between = bool(clusters) and any(one.keyword == "group" and one.line > systems[-1].line for one in clauses)
-        whole = only_types and between and understanding.of([(one.line, f"{one.keyword} {one.name}") for one in everything], _WHOLE)
+        between = bool(clusters) and any(clause.keyword == "group" and clause.line > systems[-1].line for clause in clauses)
+        whole = (
+            only_types and between and understanding.of([(clause.line, f"{clause.keyword} {clause.name}") for clause in everything], _WHOLE)
+        )
         yield from nodes_named(names, Source(evidence.name, systems[0].line, "system"), whole=whole)
     understanding.settle()
 

@@ -54,7 +54,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         yield Observation("nodes.hypervisor", "vmware", first._replace(place="a .vmx file"), THIS_MACHINE)
     # The line that was not understood may have switched a device off, or made a disk a mapping.
     if whole:
-        yield from dict.fromkeys(_shared({name: one for name, one in devices.items() if _value(one, "present") != "false"}))
+        yield from dict.fromkeys(_shared({name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}))
     understanding.settle()
 
 

@@ -95,7 +95,7 @@ def _deployments(table: Table, problems: Problems) -> tuple[str, ...]:
     if node is None:
         return ()
     entries = node.items if isinstance(node, Items) else [node]
-    names = tuple(one.text for one in entries if isinstance(one, Scalar) and one.text)
+    names = tuple(entry.text for entry in entries if isinstance(entry, Scalar) and entry.text)
     if len(names) < len(entries) or not names:
         problems.say(
             "`deployments` must be a list of names", node.place, "list the deployments that the waiver covers, or omit the key to cover all"

@@ -41,9 +41,9 @@ class WrittenFacts:
         self._implied: list[tuple[str | None, str, Value | _Absent, Line]] = []
         self._of_all: list[tuple[str, Value | _Absent, Line]] = []
 
-    def add(self, one: Observation | Listed | Words) -> None:
+    def add(self, entry: Observation | Listed | Words) -> None:
         """Take what no other line can contradict."""
-        self._found.append(one)
+        self._found.append(entry)
 
     def say(self, field: str, item: str | None, value: Value | _Absent, line: Line) -> None:
         """Take the value of a field; one that belongs to each node and is said of none holds for all."""
@@ -59,7 +59,9 @@ class WrittenFacts:
             return
         elif before[1].words and _is_finer(field, value, before[0]):
             self._first[item, field] = (value, line)
-            self._found = [one for one in self._found if not (isinstance(one, Observation) and (one.item, one.field) == (item, field))]
+            self._found = [
+                entry for entry in self._found if not (isinstance(entry, Observation) and (entry.item, entry.field) == (item, field))
+            ]
         elif not self._damaged and _comparable(field, before[0]) != _comparable(field, value):
             self._disagree(field, before, (value, line))
         place, key, words = line
@@ -83,7 +85,7 @@ class WrittenFacts:
         if not self._of_all and not self._implied:
             yield from self._found
             return
-        nodes = [one.item for one in self._found if isinstance(one, Observation) and one.field == "nodes"]
+        nodes = [entry.item for entry in self._found if isinstance(entry, Observation) and entry.field == "nodes"]
         for field, value, line in self._of_all:
             if not nodes:
                 hint = "add `nodes:` with one `- name: ...` per machine; values that apply to all nodes can stay where they are"
@@ -91,9 +93,9 @@ class WrittenFacts:
             for node in nodes:
                 self.say(field, node, value, line)
         for item, field, value, line in self._implied:
-            for one in [None] if FIELDS[field].listing is None else nodes if item is None else [item]:
-                if (one, field) not in self._first:
-                    self.say(field, one, value, line)
+            for owner in [None] if FIELDS[field].listing is None else nodes if item is None else [item]:
+                if (owner, field) not in self._first:
+                    self.say(field, owner, value, line)
         yield from self._found
 
     def _disagree(self, field: str, before: tuple[Value | _Absent, Line], after: tuple[Value | _Absent, Line]) -> None:

@@ -31,18 +31,18 @@ _OF_A_HOST = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
 
 def say_words(text: str, field: str, line: Line, *, item: str | None, known: Mapping[str, Value], facts: WrittenFacts) -> bool:
     """Say what a text names; return whether it was taken, `False` for a mistake."""
-    made = understand(text, field=field, known=known)
-    if field == "nodes.os.release" and made.left and set(made.fields) == {"nodes.os.edition"}:
-        made = _with_release(made, known)
+    result = understand(text, field=field, known=known)
+    if field == "nodes.os.release" and result.left and set(result.fields) == {"nodes.os.edition"}:
+        result = _with_release(result, known)
     # The system of a host is not that of its virtual machines.
     host = field.startswith(_OF_A_HOST)
-    fields = {name: value for one in made.said for name, value in one.fields.items() if not host or name.startswith(_OF_A_HOST)}
-    implied = {name: value for name, value in made.fields.items() if name not in fields and (not host or name.startswith(_OF_A_HOST))}
-    if _IDENTIFIER.fullmatch(text) and (made.mended or (not fields and nearest(text, FIELDS[field].values))):
+    fields = {name: value for mention in result.said for name, value in mention.fields.items() if not host or name.startswith(_OF_A_HOST)}
+    implied = {name: value for name, value in result.fields.items() if name not in fields and (not host or name.startswith(_OF_A_HOST))}
+    if _IDENTIFIER.fullmatch(text) and (result.mended or (not fields and nearest(text, FIELDS[field].values))):
         return False
     if not fields and not implied and field not in OPEN:
         return False
-    if field == "nodes.os.release" and "nodes.hypervisor" in fields and _is_one_name(made):
+    if field == "nodes.os.release" and "nodes.hypervisor" in fields and _is_one_name(result):
         implied["nodes.hypervisor_host"] = True
     words = " ".join(text.split())
     line = line._replace(words=words)
@@ -50,7 +50,7 @@ def say_words(text: str, field: str, line: Line, *, item: str | None, known: Map
         facts.say(name, item, value, line)
     facts.imply(implied, item, line)
     if FIELDS[field].kind == "name" or set(fields) - {field}:
-        _tell(made, {**fields, **implied}, words, line, facts)
+        _tell(result, {**fields, **implied}, words, line, facts)
     return True
 
 
@@ -60,24 +60,24 @@ def _with_release(edition: Understood, known: Mapping[str, Value]) -> Understood
     rest = understand(edition.text[shared:], field="nodes.os.release", known=known)
     if rest.left or rest.questions or "nodes.os.release" not in rest.fields:
         return edition
-    moved = (one._replace(start=one.start + shared, end=one.end + shared) for one in rest.said)
+    moved = (mention._replace(start=mention.start + shared, end=mention.end + shared) for mention in rest.said)
     return edition._replace(said=(*edition.said, *moved), left=tuple(place for place in edition.left if place[0] < shared))
 
 
-def _is_one_name(made: Understood) -> bool:
+def _is_one_name(result: Understood) -> bool:
     """Return whether a text is the name of a hypervisor and nothing else: "Linux on VMware" describes a guest."""
-    rest = made.text
-    for part in made.said:
-        rest = rest.replace(made.text[part.start : part.end], "", 1)
-    return not rest.strip() and all(name.startswith(_OF_A_HOST) for name in made.fields)
+    rest = result.text
+    for part in result.said:
+        rest = rest.replace(result.text[part.start : part.end], "", 1)
+    return not rest.strip() and all(name.startswith(_OF_A_HOST) for name in result.fields)
 
 
-def _tell(made: Understood, fields: Mapping[str, Value | _Absent], words: str, line: Line, facts: WrittenFacts) -> None:
+def _tell(result: Understood, fields: Mapping[str, Value | _Absent], words: str, line: Line, facts: WrittenFacts) -> None:
     if fields:
         facts.add(Words(words=words, text=told(fields), fields=tuple(fields.items()), source=line.source))
-    for question in made.questions:
+    for question in result.questions:
         facts.add(
-            Words(words=made.text[question.start : question.end], text=told_choices(question.meanings), fields=(), source=line.source)
+            Words(words=result.text[question.start : question.end], text=told_choices(question.meanings), fields=(), source=line.source)
         )
-    for left in made.not_understood:
+    for left in result.not_understood:
         facts.add(Words(words=left, text="", fields=(), source=line.source))
