@@ -1,4 +1,4 @@
-"""Each text format in each form that people have it in: what is still read. The table of `docs/evidence.md`, for its test."""
+"""Each text format in each form that people have it in: what is still read. The table of `docs/pasted-text.md`, for its test."""
 
 from __future__ import annotations
 
@@ -37,32 +37,32 @@ def _filled(lines: Lines) -> list[int]:
     return [number for number, line in enumerate(lines, 1) if line.strip()]
 
 
-CUTS = {"without its first line": 0, "without its last line": -1}
+CUTS = {"first line missing": 0, "last line missing": -1}
 WRAPPINGS: dict[str, Callable[[Lines], Lines]] = {
-    "UTF-16, as `>` of Windows PowerShell writes it": lambda lines: lines,
+    "UTF-16, as written by `>` in Windows PowerShell": lambda lines: lines,
     "UTF-16 without a byte-order mark": lambda lines: lines,
-    "zero bytes after its end": lambda lines: lines,
+    "trailing NUL bytes": lambda lines: lines,
     "a byte-order mark": lambda lines: ["\ufeff" + lines[0], *lines[1:]],
-    "no-break blanks": _each(lambda line: line.replace(" ", "\xa0")),
-    "colours of a terminal": _each(lambda line: re.sub(r"(\w+)", "\x1b[1;32m\\1\x1b[0m", line, count=1)),
-    "line ends of Windows": _each(lambda line: line + "\r"),
-    "trailing blanks": _each(lambda line: line + "   "),
-    "quoted in a mail": lambda lines: ["On Monday Ann wrote:", *(f"> {line}".rstrip() for line in lines)],
-    "indented by four blanks": _each(lambda line: f"    {line}" if line else ""),
-    "numbers of lines": lambda lines: [f"{number:4d}  {line}".rstrip() for number, line in enumerate(lines, 1)],
-    "the time before each line": lambda lines: [f"2026-05-01T10:00:{number % 60:02d}.123Z {line}" for number, line in enumerate(lines)],
-    "the beginning of a line of syslog before each line": _each(lambda line: f"May  1 10:00:01 n1 job[77]: {line}"),
-    "a blog's dashes and quotes, and empty lines between its rows": lambda lines: [part for line in lines for part in (_typeset(line), "")],
-    "150 lines of a log above it": lambda lines: [
+    "non-breaking spaces": _each(lambda line: line.replace(" ", "\xa0")),
+    "terminal colour codes": _each(lambda line: re.sub(r"(\w+)", "\x1b[1;32m\\1\x1b[0m", line, count=1)),
+    "Windows line endings": _each(lambda line: line + "\r"),
+    "trailing spaces": _each(lambda line: line + "   "),
+    "quoted in an email": lambda lines: ["On Monday Ann wrote:", *(f"> {line}".rstrip() for line in lines)],
+    "indented by four spaces": _each(lambda line: f"    {line}" if line else ""),
+    "line numbers": lambda lines: [f"{number:4d}  {line}".rstrip() for number, line in enumerate(lines, 1)],
+    "a timestamp on each line": lambda lines: [f"2026-05-01T10:00:{number % 60:02d}.123Z {line}" for number, line in enumerate(lines)],
+    "a syslog prefix on each line": _each(lambda line: f"May  1 10:00:01 n1 job[77]: {line}"),
+    "typographic dashes and quotes, double spacing": lambda lines: [part for line in lines for part in (_typeset(line), "")],
+    "after 150 log lines": lambda lines: [
         *(f"May  1 10:00:01 n1 cron[{number}]: the session of a user was closed" for number in range(150)),
         *lines,
     ],
-    "a Markdown fence in a text": lambda lines: ["The output is:", "", "```", *lines, "```", "What is wrong?"],
+    "in a Markdown code block": lambda lines: ["The output is:", "", "```", *lines, "```", "What is wrong?"],
     "after a prompt": lambda lines: lines,
     "wrapped at 76 columns": _mailed,
-    "without its indentation": _each(str.lstrip),
-    "without its first line": lambda lines: lines[_filled(lines)[0] :],
-    "without its last line": lambda lines: lines[: _filled(lines)[-1] - 1],
+    "indentation removed": _each(str.lstrip),
+    "first line missing": lambda lines: lines[_filled(lines)[0] :],
+    "last line missing": lambda lines: lines[: _filled(lines)[-1] - 1],
 }
 """What happened to a text -> the same lines after it."""
 
@@ -103,7 +103,7 @@ def changed(wrapping: str, name: str, text: str) -> tuple[str, bytes]:
         return "terminal.txt", f"[root@n1 ~]# cat {name}\n{lines}".encode()
     if wrapping == "UTF-16 without a byte-order mark":
         return name, lines.encode("utf-16-le")
-    if wrapping == "zero bytes after its end":
+    if wrapping == "trailing NUL bytes":
         return name, lines.encode() + bytes(101)
     return name, lines.encode("utf-16" if wrapping.startswith("UTF-16") else "utf-8")
 
@@ -125,7 +125,7 @@ def outcomes(*, documents: bool = False) -> dict[str, dict[str, str]]:
 
 def table(found: dict[str, dict[str, str]]) -> str:
     """The outcomes as Markdown, one wrapping a row, with the formats that lost something."""
-    lines = ["| the text has | same facts | all but those of the lost line | fewer | none |", "| --- | --- | --- | --- | --- |"]
+    lines = ["| change | same facts | only the missing line's facts lost | fewer facts | no facts |", "| --- | --- | --- | --- | --- |"]
     for wrapping, row in found.items():
         named = {state: ", ".join(f"`{name}`" for name, outcome in row.items() if outcome == state) for state in ("fewer", "none")}
         count = Counter(row.values())

@@ -1,4 +1,4 @@
-"""`docs/evidence.md`: every reader in the table, held against what it says of itself; and what of the real evidence is not read."""
+"""The reader table in `docs/evidence-formats.md`, and the list of unread files in `docs/evidence.md`."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from supportable.evidence.read import gather
 from supportable.evidence.readers import READERS, open_reader
 
 ROOT = Path(__file__).parents[2]
-PAGE = (ROOT / "docs" / "evidence.md").read_text()
+PAGE = (ROOT / "docs" / "evidence-formats.md").read_text()
 ROWS = {row[0]: row for row in re.findall(r"^\| `([a-z-]+)` \| (.+?) \| ([^|]+?) \| ([^|]+?) \|$", PAGE, re.MULTILINE)}
 # What of the real evidence is not read, by the beginning or the ending of its name; `docs/evidence.md` says why.
 NOT_READ = re.compile(

@@ -17,6 +17,6 @@ def test_a_file_that_holds_no_fact_is_told_and_not_passed_over(tmp_path, capsys)
 
     assert found.silent == (f"{tmp_path.name}/plan.xml",)
     for text in (facts, " ".join(checked.split())):
-        assert "plan.xml (powershell-clixml, no fact)" in text
+        assert "plan.xml (powershell-clixml, no facts)" in text
         assert "core.xml (powershell-clixml)" in text
-    assert (tmp_path / "page.html").read_text().count("(powershell-clixml, no fact)") == 1
+    assert (tmp_path / "page.html").read_text().count("(powershell-clixml, no facts)") == 1

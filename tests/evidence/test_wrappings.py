@@ -1,4 +1,4 @@
-"""The table of `docs/evidence.md` on texts as people have them is what the readers do; `UPDATE_GOLDEN=1` writes it anew."""
+"""The table of `docs/pasted-text.md` on texts as people have them is what the readers do; `UPDATE_GOLDEN=1` writes it anew."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import pytest
 from supportable.evidence.readers import READERS, open_reader
 from wrappings import CUTS, WRAPPINGS, WRITTEN, outcomes, table
 
-PAGE = Path(__file__).parents[2] / "docs" / "evidence.md"
+PAGE = Path(__file__).parents[2] / "docs" / "pasted-text.md"
 
 
 @pytest.fixture(scope="module")
@@ -41,7 +41,7 @@ def test_only_a_cut_takes_facts_away(found, documents):
 def test_the_page_has_what_is_read(found, documents):
     """What the documentation promises of pasted texts was tried."""
     text = PAGE.read_text()
-    tables = f"{table(found)}\n\nDocuments of XML and JSON:\n\n{table(documents)}"
+    tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents)}"
     whole = re.sub(r"(?s)(<!-- wrappings -->\n).*(?=<!-- /wrappings -->)", lambda mark: f"{mark[1]}\n{tables}\n\n", text)
     if os.environ.get("UPDATE_GOLDEN"):
         PAGE.write_text(whole)

@@ -83,7 +83,7 @@ def facts(name: str, data: bytes) -> set[tuple[object, ...]]:
 
 def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tuple[str, list[str]]]:
     """Yield the text as it comes out of terminals, mail programs, web pages and tickets."""
-    yield "no-break blanks", [line.replace(" ", "\xa0") for line in lines]
+    yield "non-breaking spaces", [line.replace(" ", "\xa0") for line in lines]
     yield "lost indentation", [line.lstrip() for line in lines]
     yield "doubled line ends", [part for line in lines for part in (line, "")]
     yield "doubled blanks", [line.replace(" ", "  ") for line in lines]
@@ -94,7 +94,7 @@ def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tu
         # Since 0.11.6 `pcs config` may end with any property from this one on.
         if module not in WITHOUT_END and not (module == "pcs_config" and "  have-watchdog=true" in lines[:at]):
             yield f"ends before line {at + 1}", lines[:at]
-        yield f"no-break blanks in line {at + 1}", [*lines[:at], line.replace(" ", "\xa0"), *lines[at + 1 :]]
+        yield f"non-breaking spaces in line {at + 1}", [*lines[:at], line.replace(" ", "\xa0"), *lines[at + 1 :]]
         yield f"lost indentation of line {at + 1}", [*lines[:at], line.lstrip(), *lines[at + 1 :]]
         blanks = [place for place, char in enumerate(line) if char in " \t"]
         for place in chance.sample(blanks, min(len(blanks), 4)):
