@@ -51,8 +51,8 @@ def row(planned: Plan, true: float, where: str, cases: int) -> str:
         while len(trials) < planned.fixed_trials:
             trials.append(random.random() < true)
         short += cut_short(trials, planned)
-    mean = sum(one.decided_after or 0 for one in found) / cases
-    shown = sum(one.outcome == "reproduced" for one in found) / cases
+    mean = sum(decision.decided_after or 0 for decision in found) / cases
+    shown = sum(decision.outcome == "reproduced" for decision in found) / cases
     return (
         f"| {goal.rate:g} | {goal.background:g} | {goal.alpha:g}, {goal.beta:g} | {true:g} ({where}) | {planned.fixed_trials} "
         f"| {short / cases:.1f} | {mean:.1f} | {mean / planned.fixed_trials:.0%} | {shown:.1%} | {1 - shown:.1%} |"
@@ -65,7 +65,7 @@ def until_decided(random: Random, true: float, goal: Goal) -> tuple[list[bool], 
     block = 32
     while True:
         trials += (random.random() < true for _ in range(block))
-        decision = decide(("appeared" if one else "not-appeared" for one in trials), goal)
+        decision = decide(("appeared" if appeared else "not-appeared" for appeared in trials), goal)
         if decision.outcome != "undecided":
             return trials, decision
         block = len(trials)
@@ -74,8 +74,8 @@ def until_decided(random: Random, true: float, goal: Goal) -> tuple[list[bool], 
 def cut_short(trials: list[bool], planned: Plan) -> int:
     """Return after how many trials the answer of the fixed-size test is certain."""
     appeared = 0
-    for made, one in enumerate(islice(trials, planned.fixed_trials), start=1):
-        appeared += one
+    for made, shows in enumerate(islice(trials, planned.fixed_trials), start=1):
+        appeared += shows
         if appeared >= planned.critical or made - appeared > planned.fixed_trials - planned.critical:
             return made
     return planned.fixed_trials

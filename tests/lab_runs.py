@@ -39,8 +39,8 @@ print('all', len(trials))
 
 def heed_signals() -> None:
     """Let a new process be stopped as usual, also where these tests ignore signals: under `nohup`, or in the background of a script."""
-    for one in (signal.SIGINT, signal.SIGHUP):
-        signal.signal(one, signal.SIG_DFL)
+    for signum in (signal.SIGINT, signal.SIGHUP):
+        signal.signal(signum, signal.SIG_DFL)
 
 
 class Written:

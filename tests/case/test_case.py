@@ -31,7 +31,7 @@ def act(party: str, name: str, minute: int) -> Perform:
 
 
 def held(log, today: str = "2009-03-02") -> list[tuple[str, str]]:
-    return [(one.objection.kind, one.objection.act) for one in conduct(log, duties(), today)]
+    return [(objected.objection.kind, objected.objection.act) for objected in conduct(log, duties(), today)]
 
 
 def test_every_case_condition_of_the_language_has_a_truth():
@@ -59,7 +59,8 @@ def test_the_order_of_writing_down_does_not_matter(data, minutes):
         log = recorded(opened(), *order)
         ledger = ledger_of(log)
         found = sorted(
-            (one.when, one.objection.kind, one.objection.act, str(one.objection.why)) for one in conduct(log, duties(), "2009-03-02")
+            (objected.when, objected.objection.kind, objected.objection.act, str(objected.objection.why))
+            for objected in conduct(log, duties(), "2009-03-02")
         )
         results.add((ledger.state, tuple(found)))
 
@@ -70,11 +71,11 @@ def test_the_order_of_writing_down_does_not_matter(data, minutes):
 @given(logs(), st.sampled_from(["2009-03-02", "2010-01-01"]))
 def test_the_conduct_of_a_case_only_grows(log, today):
     """What was held against an act stays held against it, whatever is recorded later for a later time."""
-    earlier = [one for one in conduct(log[:-1], duties(), today) if one.number] if len(log) > 1 else []
+    earlier = [objected for objected in conduct(log[:-1], duties(), today) if objected.number] if len(log) > 1 else []
 
     later = conduct(log, duties(), today)
 
-    assert all(one in later for one in earlier)
+    assert all(objected in later for objected in earlier)
 
 
 @settings(max_examples=150)
@@ -84,13 +85,13 @@ def test_an_act_is_objected_to_just_when_next_does_not_offer_it(log):
     state = ledger_of(log).state
     if not state.is_open:
         return
-    for one in next_acts(state, duties()):
-        for standing in (*one.now, *one.not_yet, *one.unclear):
+    for side in next_acts(state, duties()):
+        for standing in (*side.now, *side.not_yet, *side.unclear):
             clause = standing.clause
             if clause.modality != "may" or clause.act == "reproduce-issue":
                 continue
-            offered = any(other.clause.act == clause.act and other.truth is TRUE for other in one.now)
-            assert bool(objections(duties(), state, one.party, clause.act)) is not offered
+            offered = any(other.clause.act == clause.act and other.truth is TRUE for other in side.now)
+            assert bool(objections(duties(), state, side.party, clause.act)) is not offered
 
 
 def test_removal_needs_both_conditions():
@@ -146,7 +147,7 @@ def test_a_vendor_that_is_involved_brings_duties_for_both_sides():
     """After a referral the customer must engage the vendor and the provider tries to assist; closed without, these were not met."""
     refer = act("support-provider", "refer-to-cluster-vendor", 9)
     log = recorded(opened(), Try(FULL, "not-appeared", "support-provider", at(5), 29), refer)
-    due = {(one.party, standing.clause.act) for one in next_acts(ledger_of(log).state, duties()) for standing in one.now}
+    due = {(side.party, standing.clause.act) for side in next_acts(ledger_of(log).state, duties()) for standing in side.now}
 
     assert {("customer", "engage-vendor"), ("support-provider", "assist-customer-with-vendor")} <= due
     assert held(recorded(log, act("support-provider", "act-as-primary-liaison", 10))) == [(AGAINST, "act-as-primary-liaison")]
@@ -177,7 +178,7 @@ def test_a_removed_cluster_service_ends_what_is_said_of_it():
 
     (provider,) = next_acts(ledger_of(log).state, duties())
 
-    assert [one.clause.id for one in provider.now] == ["kb810986.goes-on-after-removal"]
+    assert [duty.clause.id for duty in provider.now] == ["kb810986.goes-on-after-removal"]
     assert held(recorded(log, act("support-provider", "refuse-help", 5)), "2009-03-05") == [(AGAINST, "refuse-help")]
 
 
@@ -227,7 +228,7 @@ REFUSED = [
 ]
 
 
-@pytest.mark.parametrize("command", REFUSED, ids=lambda one: f"{type(one).__name__}-{one[0]}")
+@pytest.mark.parametrize("command", REFUSED, ids=lambda command: f"{type(command).__name__}-{command[0]}")
 def test_what_cannot_be_recorded_is_refused_in_one_sentence(command):
     """Bad input raises an error with a sentence and a hint, and the log stays as it was."""
     log = opened()
@@ -326,7 +327,7 @@ def test_what_was_asked_for_is_waited_for_until_it_comes():
         Ask("customer", "logs", "support-provider", at(1), "2009-03-09"),
         Ask("customer", "a dump", "support-provider", at(2), "2009-03-05"),
     )
-    steps = [next_step("c", ledger_of(one), duties(), None) for one in (log, recorded(log, Arrive("customer", at(3), 3)))]
+    steps = [next_step("c", ledger_of(stage), duties(), None) for stage in (log, recorded(log, Arrive("customer", at(3), 3)))]
 
     assert [(step.party, step.words, step.until) for step in steps if step] == [
         ("customer", "send a dump", "2009-03-05"),

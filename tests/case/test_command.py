@@ -153,7 +153,7 @@ def test_of_two_commands_at_once_none_is_lost(command, case, place):
         subprocess.Popen([*line, f"note {number}"], env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         for number in range(6)
     ]
-    ended = [(one.communicate(), one.returncode) for one in running]
+    ended = [(process.communicate(), process.returncode) for process in running]
 
     events = json.loads(case("case", "show", "contoso-mail-1", "--format", "json").stdout)["events"]
     kept = [event["body"]["text"] for event in events if event["kind"] == "recorded"]
@@ -253,8 +253,8 @@ def test_json_and_text_say_the_same(case):
         more = ["--all"] if word == "next" else []
         page, document = (case("case", word, "contoso-mail-1", *more, "--format", form).stdout for form in ("text", "json"))
         json.loads(document)
-        words = {one for one in document.replace('"', " ").replace(",", " ").split() if one.startswith("kb810986.")}
-        assert words and all(one in page for one in words), word
+        words = {word for word in document.replace('"', " ").replace(",", " ").split() if word.startswith("kb810986.")}
+        assert words and all(word in page for word in words), word
 
 
 def test_no_case_command_starts_slowly_for_others(command):
@@ -266,7 +266,7 @@ def test_no_case_command_starts_slowly_for_others(command):
     done = subprocess.run([sys.executable, "-c", program, str(STORIES / "mail.yaml")], capture_output=True, text=True)
     loaded = done.stdout.split("LOADED")[1]
 
-    assert not [one for one in ("case", "labs", "ledger", "rehearsal", "reproduc", "events") if f".{one}" in loaded]
+    assert not [name for name in ("case", "labs", "ledger", "rehearsal", "reproduc", "events") if f".{name}" in loaded]
 
 
 def test_a_case_begins_with_the_answer_of_check_and_is_run_by_its_own_vendor(case, tmp_path):

@@ -53,8 +53,8 @@ def begin(case):
     """Open the case `c` about one of the clusters."""
 
     def run(name: str):
-        for one, text in CLUSTERS.items():
-            Path(f"{one}.yaml").write_text(text)
+        for stem, text in CLUSTERS.items():
+            Path(f"{stem}.yaml").write_text(text)
         day = "2009-03-02" if name == "2009" else "2026-12-01"
         return case(f"open {name}.yaml --name c --issue stops --related yes --as-of {day} --known 2026-12-01")["case"]
 
@@ -74,7 +74,7 @@ def test_help_is_owed_as_the_answer_has_it(begin, case, name, held):
     """To refuse help is against the policy where there is support, not shown to be allowed while that is open, and else allowed."""
     issuer = begin(name)["opening"]["issuer"].replace("-", " ").title()
 
-    assert {one["kind"] for one in case(f"act c '{issuer}' refuse-help")["objections"]} == held
+    assert {objection["kind"] for objection in case(f"act c '{issuer}' refuse-help")["objections"]} == held
 
 
 @pytest.mark.parametrize(
@@ -107,7 +107,7 @@ def test_another_issuer_fills_gaps_and_gives_no_right_to_refuse(case):
     case("open both.yaml --name c --issue stops --related yes --issuer red-hat --as-of 2026-12-01 --known 2026-12-01")
 
     assert case("evidence c 'workload.topology=failover cluster instance'")["case"]["answer"]["status"] == "supported"
-    assert [one["kind"] for one in case("act c support-provider refuse-help")["objections"]] == ["against the policy"]
+    assert [objection["kind"] for objection in case("act c support-provider refuse-help")["objections"]] == ["against the policy"]
     case("packet c --to customer -o p.zip")
     assert case("evidence c workload.release=2017")["case"]["answer"]["status"] == "not-covered"
 
@@ -134,7 +134,7 @@ def test_new_evidence_takes_the_place_of_what_it_replaces(begin, case, typed):
 
     assert found["case"]["answer"]["status"] == "supported"
     assert "nodes no longer listed: ALFA" in found["remarks"][-1]
-    assert 15 not in [one["value"] for one in json.loads(packet)["deployment"]["facts"]]
+    assert 15 not in [fact["value"] for fact in json.loads(packet)["deployment"]["facts"]]
     assert "ALFA" not in packet
     assert "correct event 4 first" in typed("case correct c 3 --why slip").stderr
 
@@ -162,7 +162,7 @@ def test_a_packet_gives_no_reason_that_is_not_so(begin, case):
     case("packet c --to cluster-vendor -o p.zip")
     (referral,) = json.loads(zipfile.Path("p.zip", "packet.json").read_text())["referral"]["recorded"]
 
-    assert [one["clause"] for one in referral["clauses"]] == ["kb810986.refer-when-not-reproduced"]
+    assert [clause["clause"] for clause in referral["clauses"]] == ["kb810986.refer-when-not-reproduced"]
 
 
 def test_an_option_that_was_always_passed_over_is_named(begin, typed):

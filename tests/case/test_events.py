@@ -182,8 +182,8 @@ def test_an_event_of_before_can_be_emptied():
     assert "was changed" in check_log(emptied[:1])[0].message
 
 
-def same(one: object, other: object) -> bool:
-    return canonical(one) == canonical(other)
+def same(first: object, other: object) -> bool:
+    return canonical(first) == canonical(other)
 
 
 @given(LOGS, st.data())

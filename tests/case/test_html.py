@@ -174,11 +174,11 @@ def clauses_in(value: object) -> set[str]:
     if isinstance(value, dict):
         if isinstance(value.get("clause"), str):
             found |= {value["clause"], value.get("citation", {}).get("words", "")}
-        for one in value.values():
-            found |= clauses_in(one)
+        for inner in value.values():
+            found |= clauses_in(inner)
     elif isinstance(value, list):
-        for one in value:
-            found |= clauses_in(one)
+        for inner in value:
+            found |= clauses_in(inner)
     return found
 
 
@@ -189,7 +189,7 @@ def test_every_clause_of_the_json_report_is_on_the_page(reports, name):
     text = Page(made).text
     named = clauses_in(json.loads(plain))
 
-    assert {one for one in named if short(one) not in text} == set()
+    assert {phrase for phrase in named if short(phrase) not in text} == set()
     assert named or name not in ("next", "conduct", "rehearsal", "mail")
 
 
@@ -211,12 +211,12 @@ def test_every_duty_stands_with_its_modality_in_words(kept, reports):
     parsed = Page(reports["next"][0])
     shown = [attributes["class"] for tag, attributes in parsed.elements if tag == "span" and "modal" in (attributes.get("class") or "")]
     places = ("now", "not_yet", "unclear", "done", "ended", "always")
-    clauses = [each.clause for one in case.next_acts() for place in places for each in getattr(one, place)]
+    clauses = [duty.clause for side in case.next_acts() for place in places for duty in getattr(side, place)]
 
     assert sorted(shown) == sorted(f"modal {clause.modality}" for clause in clauses if clause.act in ACTS)
     assert all(clause.says[1:] in parsed.text for clause in clauses if clause.act not in ACTS)
-    for one in case.next_acts():
-        assert party_name(one.party, "microsoft")[1:] in parsed.text
+    for side in case.next_acts():
+        assert party_name(side.party, "microsoft")[1:] in parsed.text
     assert "No known policy gives Veritas any duties" in parsed.text
 
 
@@ -264,11 +264,16 @@ def test_the_rehearsal_says_both_worst_ends_and_each_contract(reports):
 
     assert document["worst"]["end"] == "referred to the vendor, whom the customer engaged"
     assert document["worst_if_duties_are_left_undone"]["end"] == "referred to the vendor, whom nobody engaged"
-    assert [one["clause"] for one in document["worst_if_duties_are_left_undone"]["left_undone"]] == ["kb810986.customer-engages-vendor"]
+    assert [clause["clause"] for clause in document["worst_if_duties_are_left_undone"]["left_undone"]] == [
+        "kb810986.customer-engages-vendor"
+    ]
     for end in ("worst", "worst_if_duties_are_left_undone"):
         assert document[end]["end"] in text
-    assert {one["party"]: one["state"] for one in document["relationships"]} == {"cluster-vendor": "missing", "hardware-vendor": "known"}
-    assert all(one["words"][1:] in text for one in document["relationships"])
+    assert {relationship["party"]: relationship["state"] for relationship in document["relationships"]} == {
+        "cluster-vendor": "missing",
+        "hardware-vendor": "known",
+    }
+    assert all(relationship["words"][1:] in text for relationship in document["relationships"])
     assert document["recommended"][0]["clause"] == "kb810986.support-relationships"
 
 

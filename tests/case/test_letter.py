@@ -114,7 +114,7 @@ def test_whatever_people_typed_a_letter_is_short_and_stays_text(enter):
     """Under 200 words; no name or free text becomes Markdown or a mail header."""
     case = enter(EFFORT, SUSPECTED, act("require-removal-for-help"), act("decline-removal", "customer"))
     due = letters_due(case)
-    assert [one.kind for one in due] == ["objection", "referral"]
+    assert [letter.kind for letter in due] == ["objection", "referral"]
 
     @settings(max_examples=60, derandomize=True, deadline=None, database=None, suppress_health_check=list(HealthCheck))
     @given(TEXTS, TEXTS, st.sampled_from((0, 1)))
@@ -126,9 +126,9 @@ def test_whatever_people_typed_a_letter_is_short_and_stays_text(enter):
             for event in case.log
         )
         typed_in = case._replace(log=log, ledger=ledger_of(log))
-        one = letters_due(typed_in)[which]
+        chosen = letters_due(typed_in)[which]
         person = person_from(f"{name} <a@example.org>")
-        letter = write_letter(typed_in, one._replace(component=one.component._replace(product=name, maker=text)), person, person)
+        letter = write_letter(typed_in, chosen._replace(component=chosen.component._replace(product=name, maker=text)), person, person)
         lines = [line for part in letter.parts for line in part.lines]
 
         assert len(as_text(letter).split()) < 200 and all(line.isprintable() for line in as_text(letter).split("\n"))

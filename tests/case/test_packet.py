@@ -101,7 +101,7 @@ def test_the_same_case_gives_the_same_bytes(kept, tmp_path):
     assert first.read_bytes() == second.read_bytes()
     assert list(members) == ["packet.html", "packet.json", "tsanet.json", "MANIFEST.json"]
     with zipfile.ZipFile(first) as file:
-        assert {one.date_time for one in file.infolist()} == {(1980, 1, 1, 0, 0, 0)}
+        assert {member.date_time for member in file.infolist()} == {(1980, 1, 1, 0, 0, 0)}
     assert str(tmp_path).encode() not in first.read_bytes()
 
 
@@ -122,14 +122,14 @@ def test_a_packet_says_what_happened_and_what_is_left_out(kept, tmp_path):
 
     jsonschema.Draft202012Validator(json.loads(schema("packet"))).validate(packet)
     assert packet["case"]["state"]["efforts"] == "failed" and packet["case"]["state"]["reproduction"] == "not-reproduced"
-    assert [one["act"] for one in packet["referral"]["possible"]] == ["refer-to-cluster-vendor"] * 3
-    assert {one["party"] for one in packet["duties"]} == {"support-provider", "customer"}
-    assert [one["outcome"] for one in packet["trials"]] == ["not-reproduced"]
+    assert [duty["act"] for duty in packet["referral"]["possible"]] == ["refer-to-cluster-vendor"] * 3
+    assert {duty["party"] for duty in packet["duties"]} == {"support-provider", "customer"}
+    assert [trial["outcome"] for trial in packet["trials"]] == ["not-reproduced"]
     assert packet["trials"][0]["attempts"][1]["reason"] == "node-1 was away"
     assert packet["left_out"]["events"] == 2
-    assert {"cluster.name", "hardware.vendor", "nodes.ad_site", "nodes.hba"} <= {one["field"] for one in packet["left_out"]["fields"]}
-    assert not {"cluster.name", "nodes.hba"} & {one["field"] for one in packet["deployment"]["facts"]}
-    assert {"node-1", "node-2"} == {one["item"] for one in packet["deployment"]["facts"] if one["field"] == "nodes.os.release"}
+    assert {"cluster.name", "hardware.vendor", "nodes.ad_site", "nodes.hba"} <= {field["field"] for field in packet["left_out"]["fields"]}
+    assert not {"cluster.name", "nodes.hba"} & {fact["field"] for fact in packet["deployment"]["facts"]}
+    assert {"node-1", "node-2"} == {fact["item"] for fact in packet["deployment"]["facts"] if fact["field"] == "nodes.os.release"}
     whole = b"".join(members.values())
     assert b"against the policy" not in whole and b"objection" not in whole
     assert b"29 trials" in members["packet.html"] and b"refer-otherwise" in members["packet.html"]
@@ -148,8 +148,8 @@ def test_a_recorded_referral_is_cited_with_its_clause(kept, command, tmp_path):
         packet = json.loads(file.read("packet.json"))
 
     recorded = packet["referral"]["recorded"]
-    assert [one["text"] for one in recorded] == ["as told"]
-    assert [one["clause"] for one in recorded[0]["clauses"]] == ["kb810986.refer-when-not-reproduced", "kb810986.refer-otherwise"]
+    assert [referral["text"] for referral in recorded] == ["as told"]
+    assert [clause["clause"] for clause in recorded[0]["clauses"]] == ["kb810986.refer-when-not-reproduced", "kb810986.refer-otherwise"]
     assert packet["duties"] == [] and packet["case"]["state"]["end"] == "referred"
 
 
@@ -158,7 +158,7 @@ def test_the_manifest_vouches_for_the_members_and_carries_the_receipt(kept, tmp_
     members = made(kept, tmp_path / "p.zip")
     manifest = json.loads(members["MANIFEST.json"])
 
-    assert {one["name"]: one["sha256"] for one in manifest["members"]} == {
+    assert {member["name"]: member["sha256"] for member in manifest["members"]} == {
         name: sha256(data).hexdigest() for name, data in members.items() if name != "MANIFEST.json"
     }
     receipt = f"{manifest['receipt']['number']}:{manifest['receipt']['digest']}"
@@ -174,11 +174,11 @@ def test_the_request_has_the_fields_and_limits_of_tsanet(kept, command, tmp_path
         long = json.loads(file.read("tsanet.json"))
     request = json.loads(made(kept, tmp_path / "q.zip")["tsanet.json"])
 
-    for one in (request, long):
-        assert len(one["problemSummary"].encode("utf-16-le")) // 2 <= SUMMARY_MOST
-        assert len(one["problemDescription"].encode("utf-16-le")) // 2 <= DESCRIPTION_MOST
-        assert one["submitterContactDetails"] == {"name": "", "email": "", "phone": ""}
-        assert all(one[name] == "" for name in TO_FILL if "." not in name)
+    for fields in (request, long):
+        assert len(fields["problemSummary"].encode("utf-16-le")) // 2 <= SUMMARY_MOST
+        assert len(fields["problemDescription"].encode("utf-16-le")) // 2 <= DESCRIPTION_MOST
+        assert fields["submitterContactDetails"] == {"name": "", "email": "", "phone": ""}
+        assert all(fields[name] == "" for name in TO_FILL if "." not in name)
     assert set(request) == {
         "documentId", "internalCaseNumber", "receiverInternalCaseNumber", "problemSummary", "problemDescription", "priority", "adminNote",
         "escalationInstructions", "submitterContactDetails", "customFields", "internalNotes", "testSubmission",
@@ -190,7 +190,7 @@ def test_names_stay_with_the_sender_in_a_file_of_their_own(kept, tmp_path):
     """The mapping turns every pseudonym back, only its owner can read it, and it is not in the packet; with `--keep-names` names stay."""
     names = tmp_path / "names.json"
     members = made(kept, tmp_path / "p.zip", "--mapping", names)
-    mapping = {one["name"]: one["pseudonym"] for one in json.loads(names.read_text())["names"]}
+    mapping = {entry["name"]: entry["pseudonym"] for entry in json.loads(names.read_text())["names"]}
     plain = b"".join(made(kept, tmp_path / "q.zip", "--keep-names").values())
 
     assert mapping["FABEX1"] == "node-1" and mapping["FABEX2"] == "node-2" and mapping["fabmail"] == "cluster-1"

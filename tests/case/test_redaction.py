@@ -37,9 +37,9 @@ SOURCE = Source("contoso/exn1.contoso.example.log", 3, "node exn1")
 @st.composite
 def named_deployments(draw):
     """A generated deployment with free texts and machines whose names stand in them."""
-    one = draw(strategies.deployments())
-    facts = {**one.facts, "cluster.name": draw(texts("cluster.name"))}
-    listings = dict(one.listings)
+    deployment = draw(strategies.deployments())
+    facts = {**deployment.facts, "cluster.name": draw(texts("cluster.name"))}
+    listings = dict(deployment.listings)
     if "nodes" in listings:
         items = []
         for item, name in zip(listings["nodes"].items, draw(st.permutations(NAMES)), strict=False):
@@ -59,8 +59,8 @@ def named_packs(draw):
         + [Present("nodes.hba"), Same("nodes.hba"), Same("nodes.domain")]
     )
     top = st.sampled_from([Is("cluster.name", (value,)) for value in TEXTS["cluster.name"]] + [Same("nodes.hba"), Same("nodes.domain")])
-    inner = of_nodes.map(lambda one: one if isinstance(one, Same) else Some("nodes", one))
-    more = st.one_of(top, inner, inner.map(Not), of_nodes.map(lambda one: one if isinstance(one, Same) else Every("nodes", one)))
+    inner = of_nodes.map(lambda test: test if isinstance(test, Same) else Some("nodes", test))
+    more = st.one_of(top, inner, inner.map(Not), of_nodes.map(lambda test: test if isinstance(test, Same) else Every("nodes", test)))
     clauses = list(pack.clauses)
     for number in range(draw(st.integers(1, 3))):
         made = strategies.clause(100 + number, "requirement", draw(strategies.conditions()), draw(more), "worst")
@@ -183,7 +183,7 @@ def test_two_efforts_stay_two():
     for effort in ("restart exn1", "restart EXN1", "restart exn1"):
         log.append(append(log, "c", "2026-01-01T00:00:00Z", "recorded", {"what": "effort", "effort": effort, "outcome": "pending"}))
 
-    assert [redact_event(one, redaction, frozenset()).body.get("effort") for one in log[1:]] == [
+    assert [redact_event(event, redaction, frozenset()).body.get("effort") for event in log[1:]] == [
         "restart node-1",
         "restart node-1 (2)",
         "restart node-1",

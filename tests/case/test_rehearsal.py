@@ -116,7 +116,7 @@ def test_every_course_of_the_model_is_a_course_of_a_case(choices):
         reached = ledger_of(log).state
         assert reached._replace(basis=state.basis) == state if state.attribution == "unrelated" else reached == state
 
-    assert [one for one in conduct(log, duties(), "2009-03-02") if one.objection.kind != NOT_MET] == []
+    assert [objected for objected in conduct(log, duties(), "2009-03-02") if objected.objection.kind != NOT_MET] == []
 
 
 def test_the_worst_and_the_best_end_are_known():
@@ -132,7 +132,7 @@ def test_the_platforms_own_cluster_service_has_no_such_courses():
     """On the platform's own cluster service nobody may ask for its removal or refer to another vendor."""
     found = rehearse(duties(service="mscs"))
 
-    assert all(one.course is None for one in found.asked)
+    assert all(request.course is None for request in found.asked)
 
 
 def test_a_picture_never_leads_back():

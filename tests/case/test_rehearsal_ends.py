@@ -22,9 +22,9 @@ def mail():
     return rehearsing.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))
 
 
-def closed_by_others(one):
+def closed_by_others(rehearsed):
     """Every closed state that the customer did not bring about by giving up, with its place among the ends."""
-    return [state for state in one.rehearsal.exploration.steps if not state.is_open and state.end != "withdrawn"]
+    return [state for state in rehearsed.rehearsal.exploration.steps if not state.is_open and state.end != "withdrawn"]
 
 
 def test_no_end_is_worse_than_the_worst(mail):
@@ -45,7 +45,7 @@ def test_a_customer_who_engages_the_vendor_is_not_left_alone(mail):
 
 def test_what_is_left_undone_is_a_duty_of_the_customer_that_applies(mail):
     """Nothing is held against the customer that its clauses do not ask, or that it has done."""
-    applying = {one.clause for one in mail.duties if one.applies is not FALSE and one.clause.party == "customer"}
+    applying = {duty.clause for duty in mail.duties if duty.applies is not FALSE and duty.clause.party == "customer"}
     for state in mail.rehearsal.exploration.steps:
         for clause in left_undone(state, mail.duties):
             assert clause in applying and (clause.party, clause.act) not in state.done

@@ -21,7 +21,7 @@ def found(text: str) -> dict[str, tuple[str, str]]:
     """The state and the end of the contract with each vendor of a deployment file, on 2026-11-25."""
     made = assemble("d", READER.read(Evidence("d.yaml", text.encode())))
     (verdict,) = judge(made, [VERDICT_OF])
-    return {one.party: (one.state, one.until) for one in relationships(made, verdict, "2026-11-25").vendors}
+    return {vendor.party: (vendor.state, vendor.until) for vendor in relationships(made, verdict, "2026-11-25").vendors}
 
 
 @pytest.mark.parametrize(

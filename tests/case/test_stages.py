@@ -94,10 +94,10 @@ def test_nothing_lies_on_anything_else(rehearsed):
     """Boxes do not overlap, numbers lie neither on a box nor on each other, and everything is inside the picture."""
     drawn = draw(diagram(rehearsed.rehearsal))
     boxes = [(box.x - drawn.half_wide, box.y - drawn.half_high, box.x + drawn.half_wide, box.y + drawn.half_high) for box in drawn.boxes]
-    badges = [(one.x - 9, one.y - 9, one.x + 9, one.y + 9) for one in drawn.arrows]
+    badges = [(arrow.x - 9, arrow.y - 9, arrow.x + 9, arrow.y + 9) for arrow in drawn.arrows]
 
-    for one, other in combinations([*boxes, *badges], 2):
-        assert one[2] <= other[0] or other[2] <= one[0] or one[3] <= other[1] or other[3] <= one[1], (one, other)
+    for first, other in combinations([*boxes, *badges], 2):
+        assert first[2] <= other[0] or other[2] <= first[0] or first[3] <= other[1] or other[3] <= first[1], (first, other)
     for left, top, right, bottom in [*boxes, *badges]:
         assert left >= 0 and top >= 0 and right <= drawn.width and bottom <= drawn.height
     for frame in drawn.frames:
@@ -149,9 +149,9 @@ LINE = re.compile(
 )
 
 
-def mermaid(one) -> list[str]:
+def mermaid(rehearsed) -> list[str]:
     """The lines of the Mermaid report."""
-    return reports.reporter("mermaid", 80, str).rehearsal(one).splitlines()
+    return reports.reporter("mermaid", 80, str).rehearsal(rehearsed).splitlines()
 
 
 def test_the_mermaid_form_is_a_state_diagram(rehearsed):

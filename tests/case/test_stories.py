@@ -34,12 +34,12 @@ def standing_now(case: str) -> list[str]:
     found = load_case(store, case, Path(os.environ["SUPPORTABLE_CACHE"]))
     store.close()
     lines = []
-    for one in found.next_acts() if found.ledger.state.is_open else ():
+    for side in found.next_acts() if found.ledger.state.is_open else ():
         for place in PLACES:
             # Other documents are told by `next`; here they would change the story whenever one is added.
-            own = [each.clause for each in getattr(one, place) if each.clause.id.startswith("kb810986.")]
+            own = [duty.clause for duty in getattr(side, place) if duty.clause.id.startswith("kb810986.")]
             said = "; ".join(f"{clause.modality} {clause.act} ({_short(clause)})" for clause in own)
-            lines += [f"| {one.party} {place.replace('_', ' ')}: {said}"] if said else []
+            lines += [f"| {side.party} {place.replace('_', ' ')}: {said}"] if said else []
     for number, _, held in found.conduct("2009-03-02"):
         about = f"event {number}" if number else held.party
         clause = f" ({_short(held.clause)})" if held.clause else ""

@@ -65,8 +65,8 @@ def test_each_day_is_told_as_check_judges_it(name, known):
     for day in days:
         told = {course.issuer: state_of(span.verdict) for course in found.strict.courses if (span := course.on(day)) is not None}
         checked = checking.check([evidence], as_of=day, known=day if known == EACH_DAY else known, cache=CACHE)
-        assert told == {one.issuer: state_of(one) for one in checked.verdicts}
-        assert [gist(one.answer) for one in found.periods if one.has(day)] == [gist(checked.answer)]
+        assert told == {verdict.issuer: state_of(verdict) for verdict in checked.verdicts}
+        assert [gist(period.answer) for period in found.periods if period.has(day)] == [gist(checked.answer)]
     assert all(cause.events for course in found.strict.courses for turn in course.turns for cause in turn.causes)
 
 
@@ -77,12 +77,14 @@ def test_every_document_counts_by_its_two_dates():
         for _ in range(8):
             as_of, known = (f"{chance.randint(1997, 2027)}-{chance.randint(1, 12):02}-15" for _ in range(2))
             chosen = select(pack, (), as_of, known)
-            aside = {one.id for one in pack.documents if one.set_aside(as_of, known) is not None}
-            ended = {one.id for one in pack.clauses if not one.dates.begun_by(as_of) or one.dates.over_by(as_of)}
-            assert {one.citation.document for one in chosen.clauses}.isdisjoint(aside)
+            aside = {document.id for document in pack.documents if document.set_aside(as_of, known) is not None}
+            ended = {clause.id for clause in pack.clauses if not clause.dates.begun_by(as_of) or clause.dates.over_by(as_of)}
+            assert {clause.citation.document for clause in chosen.clauses}.isdisjoint(aside)
             assert aside <= {name for name, _ in chosen.set_aside}
-            left = {one.id for one in pack.clauses if one.citation.document not in aside} - {one.id for one in chosen.clauses}
-            assert left == {one for one in ended if one in left}
+            left = {clause.id for clause in pack.clauses if clause.citation.document not in aside} - {
+                clause.id for clause in chosen.clauses
+            }
+            assert left == {name for name in ended if name in left}
 
 
 @lru_cache
@@ -98,7 +100,7 @@ def test_the_json_is_valid_and_has_every_span():
     for found in (voice(), voice(since="2011-01-01", until="2011-12-31"), waived):
         document = json.loads(make.render(found, "json"))
         jsonschema.Draft202012Validator(made).validate(document)
-        spans = [(one["from"], one["until"], one["label"]) for issuer in document["issuers"] for one in issuer["spans"]]
+        spans = [(span["from"], span["until"], span["label"]) for issuer in document["issuers"] for span in issuer["spans"]]
         assert spans == [(span.first, span.last, span.verdict.label) for course in found.strict.courses for span in course.spans]
     document["issuers"][0]["spans"][0]["level"] = "poor"
     assert next(jsonschema.Draft202012Validator(made).iter_errors(document), None) is not None
@@ -113,12 +115,12 @@ def test_the_page_stands_alone_and_has_every_turn():
     assert drawing.mismatched == [] and drawing.stack == []
     assert not re.search(r"\sstyle=|<script|javascript:", html)
     assert "default-src 'none'" in html
-    for course in (one for one in found.strict.courses if one.speaks):
+    for course in (course for course in found.strict.courses if course.speaks):
         assert all(f'<time datetime="{turn.day}">' in html for turn in course.turns)
     for course in found.strict.courses:
         drawn = picture(course, found.strict)
         assert drawn is not None
-        edges = [(float(one.x.rstrip("%")), float(one.width.rstrip("%"))) for one in drawn.bands]
+        edges = [(float(band.x.rstrip("%")), float(band.width.rstrip("%"))) for band in drawn.bands]
         assert edges[0][0] == 0 and edges[-1][0] + edges[-1][1] >= 100
         assert all(round(at + wide, 3) >= after for (at, wide), (after, _) in pairwise(edges))
 
@@ -129,11 +131,11 @@ def test_a_calendar_reads_back_to_the_days_of_the_turns():
 
     found = voice()
     text = make.render(found, "ics", full=True)
-    events = [one for one in Calendar.from_ical(text).walk() if one.name == "VEVENT"]
+    events = [event for event in Calendar.from_ical(text).walk() if event.name == "VEVENT"]
     turns = sorted({turn.day for course in found.strict.courses for turn in course.turns})
 
-    assert [one["DTSTART"].dt.isoformat() for one in events] == turns
-    assert len({str(one["UID"]) for one in events}) == len(turns)
+    assert [event["DTSTART"].dt.isoformat() for event in events] == turns
+    assert len({str(event["UID"]) for event in events}) == len(turns)
     assert make.render(found, "ics", full=True) == text
     assert "VJOURNAL" in make.render(voice(since="2012-01-01", until="2012-01-02"), "ics")
 
@@ -201,7 +203,7 @@ def test_what_explain_says_of_rows_is_what_tables_do():
     """A row "counts", is "over" or "not there" exactly as the table of that day has it."""
     chance = random.Random(7)
     for pack in whole_packs((), ()):
-        for matrix in (one for one in pack.matrices if one.dated):
+        for matrix in (matrix for matrix in pack.matrices if matrix.dated):
             as_of, known = (f"{chance.randint(2003, 2036)}-{chance.randint(1, 12):02}-14" for _ in range(2))
             table = matrix.on(as_of, known)
             there = {row.id: row.over for row in (*table.rows, *table.ended)}
@@ -219,7 +221,7 @@ def test_text_and_page_begin_today_and_the_past_is_one_switch_away(tmp_path, cap
     found = make.timeline_of([file], TODAY)
     headline = checking.judge_evidence([file], TODAY).answer.headline
 
-    told = [(one.last, one.answer.status) for one in found.coming]
+    told = [(period.last, period.answer.status) for period in found.coming]
     assert told == [("2032-05-31", "supported"), ("2036-05-31", "open"), (None, "not-supported")]
     shown, _, folded = make.render(found, "html").partition("<details")
     for text in (make.render(found, "text", 400), shown.partition("<main>")[2]):
@@ -261,4 +263,6 @@ def test_a_period_names_the_product_that_causes_its_status(tmp_path):
     failing = [(period.answer, words) for period, words in said if period.answer.status in ("limited", "not-supported")]
     assert failing
     for answer, words in failing:
-        assert any(one.text in words.news[0][0] for one in answer.findings if one.status == answer.status and not one.unless)
+        assert any(
+            finding.text in words.news[0][0] for finding in answer.findings if finding.status == answer.status and not finding.unless
+        )

@@ -38,7 +38,7 @@ def run(names, shows, impossible=(), goal=GOAL):
 
 def minimal(causes, shows, possible=lambda configuration: True):
     """The issue appears with the causes, and with none of them taken away, as far as that can be built."""
-    left = [frozenset(causes) - {one} for one in causes]
+    left = [frozenset(causes) - {cause} for cause in causes]
     return shows(frozenset(causes)) and not any(shows(some) for some in left if possible(some))
 
 
@@ -56,7 +56,7 @@ def monotone(draw):
 def test_the_causes_are_a_smallest_set_that_is_enough(case):
     """Where more of the subject never hides the issue, the causes are one of the minimal sets that brute force finds."""
     names, enough = case
-    smallest = [one for one in subsets(names) if any(some <= one for some in enough) and not any(some < one for some in enough)]
+    smallest = [subset for subset in subsets(names) if any(some <= subset for some in enough) and not any(some < subset for some in enough)]
 
     step = run(names, lambda configuration: any(some <= configuration for some in enough))
 
@@ -182,8 +182,8 @@ def test_the_levels_of_all_configurations_add_up_to_the_goal():
     """The risks of the first thousand configurations sum to less than alpha and beta, and nearly to them."""
     levels = [level(GOAL, number) for number in range(1, 1001)]
 
-    assert 0.99 * GOAL.alpha < sum(one.alpha for one in levels) < GOAL.alpha
-    assert 0.99 * GOAL.beta < sum(one.beta for one in levels) < GOAL.beta
+    assert 0.99 * GOAL.alpha < sum(level.alpha for level in levels) < GOAL.alpha
+    assert 0.99 * GOAL.beta < sum(level.beta for level in levels) < GOAL.beta
 
 
 def test_each_configuration_is_decided_at_its_own_level():
@@ -201,7 +201,7 @@ def test_each_configuration_is_decided_at_its_own_level():
         (NAMES, lambda _: False, (), "the issue is not reproduced in the subject environment, so no cause can be identified"),
         (
             NAMES,
-            lambda one: True,
+            lambda configuration: True,
             (),
             "the issue is reproduced in the reference environment too, so no difference between the two causes it",
         ),
@@ -238,8 +238,8 @@ def test_what_cannot_be_meant_is_refused():
 def test_differences_are_what_turns_one_environment_into_the_other(subject, reference):
     """Each difference names both sides; taking all of them from the subject gives the subject, and nothing else is listed."""
     found = differences(subject, reference)
-    rebuilt = dict(reference) | {one.component: one.subject for one in found}
+    rebuilt = dict(reference) | {difference.component: difference.subject for difference in found}
 
     assert {name: value for name, value in rebuilt.items() if value != "absent"} == subject
-    assert all(one.subject != one.reference for one in found)
+    assert all(difference.subject != difference.reference for difference in found)
     assert differences(subject, subject) == ()

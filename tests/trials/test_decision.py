@@ -51,11 +51,11 @@ def test_both_risks_are_kept_by_whoever_looks_after_every_trial(goal):
     """At and below the background "reproduced" is said at most in beta of the cases, at and above the rate "not reproduced" in alpha."""
     trials = 5 * plan(goal).fixed_trials
     wrong_shown = {
-        true: sum(one.outcome == "reproduced" for one in simulated(goal, true, CASES // 2, trials, 1))
+        true: sum(decision.outcome == "reproduced" for decision in simulated(goal, true, CASES // 2, trials, 1))
         for true in {goal.background, goal.background / 2}
     }
     wrong_not = {
-        true: sum(one.outcome == "not-reproduced" for one in simulated(goal, true, CASES // 2, trials, 2))
+        true: sum(decision.outcome == "not-reproduced" for decision in simulated(goal, true, CASES // 2, trials, 2))
         for true in (goal.rate, (1 + 2 * goal.rate) / 3)
     }
 
@@ -70,10 +70,10 @@ def test_the_sequential_test_needs_fewer_trials_than_the_fixed_size_test(goal):
     planned = plan(goal)
 
     for true, expected in zip((goal.background, goal.rate), planned.expected, strict=True):
-        after = [one.decided_after for one in simulated(goal, true, 1000, 12 * planned.fixed_trials, 3)]
+        after = [decision.decided_after for decision in simulated(goal, true, 1000, 12 * planned.fixed_trials, 3)]
         assert None not in after
         mean = sum(after) / len(after)
-        spread = (sum((one - mean) ** 2 for one in after) / len(after)) ** 0.5
+        spread = (sum((trials - mean) ** 2 for trials in after) / len(after)) ** 0.5
         assert abs(mean - expected) <= 4 * spread / len(after) ** 0.5 + 1e-6
         assert expected <= planned.fixed_trials
 
@@ -126,7 +126,7 @@ def test_one_more_trial_without_an_appearance_never_makes_reproduced(trials, pla
 @given(SOME_TRIALS, SOME_GOALS)
 def test_trials_without_an_outcome_count_for_neither_side(trials, goal):
     """Leaving them out changes nothing but their count."""
-    kept = decide([one for one in trials if one != "no-outcome"], goal)
+    kept = decide([trial for trial in trials if trial != "no-outcome"], goal)
     found = decide(trials, goal)
 
     assert found._replace(count=kept.count, holds_whatever=True, decided_after=kept.decided_after) == kept
@@ -137,7 +137,7 @@ def test_trials_without_an_outcome_count_for_neither_side(trials, goal):
 @given(st.lists(st.sampled_from(OUTCOMES), max_size=14).filter(lambda made: made.count("no-outcome") <= 5), SOME_GOALS)
 def test_holds_whatever_is_what_every_way_to_fill_the_gaps_says(trials, goal):
     """It is true exactly where all assignments of outcomes to the trials without one lead to the same outcome."""
-    gaps = [place for place, one in enumerate(trials) if one == "no-outcome"]
+    gaps = [place for place, trial in enumerate(trials) if trial == "no-outcome"]
     outcome = decide(trials, goal).outcome
     filled = set()
     for words in product(WORDS, repeat=len(gaps)):
@@ -309,8 +309,8 @@ def test_more_trials_of_the_same_share_bring_the_bounds_together():
     goal = Goal(rate=0.1, background=0.01)
     found = [decide((["appeared"] * 2 + ["not-appeared"] * 3) * times, goal) for times in (4, 40, 400)]
 
-    assert [one.lower < 0.4 < one.upper for one in found] == [True] * 3
-    widths = [one.upper - one.lower for one in found]
+    assert [decision.lower < 0.4 < decision.upper for decision in found] == [True] * 3
+    widths = [decision.upper - decision.lower for decision in found]
     assert widths[0] > 2 * widths[1] > 4 * widths[2]
     assert widths[2] < 0.1
 
@@ -377,7 +377,7 @@ def test_two_environments_are_compared_in_words_that_name_both():
         "not-reproduced": decide(["not-appeared"] * 29, Goal()),
         "undecided": decide([], Goal()),
     }
-    said = {(one, two): compare(found[one], found[two]) for one, two in product(found, repeat=2)}
+    said = {(first, two): compare(found[first], found[two]) for first, two in product(found, repeat=2)}
 
     assert len(set(said.values())) == 9
     assert all(("undecided" in words) == ("undecided" in pair) for pair, words in said.items())

@@ -25,11 +25,11 @@ def test_every_output_is_kept_with_its_hash(lab):
     lab.write({"a": {"set_up": "echo one", "trigger": "echo two >&2", "probe": "printf '\\377 three'; exit 1", "tear_down": "true"}})
     (trial,) = performed(lab, enough=1)
 
-    assert {one.file.rpartition("/")[2] for one in trial.evidence} == {
+    assert {file.file.rpartition("/")[2] for file in trial.evidence} == {
         "set_up.stdout.txt", "trigger.stderr.txt", "probe.stdout.txt", "commands.json",
     }  # fmt: skip
     assert kept(lab, "probe.stdout.txt") == "\ufffd three"
-    assert [one["ended"] for one in json.loads(kept(lab, "commands.json"))] == [f"ended with exit code {code}" for code in (0, 0, 1, 0)]
+    assert [entry["ended"] for entry in json.loads(kept(lab, "commands.json"))] == [f"ended with exit code {code}" for code in (0, 0, 1, 0)]
     assert changed_evidence(lab.out, (trial,)) == ()
     (lab.out / trial.evidence[0].file).write_text("two")
     (lab.out / trial.evidence[1].file).unlink()

@@ -79,8 +79,8 @@ def test_a_mistake_is_named_with_its_place_and_what_to_do(text, place, part, tmp
     found = problems(tmp_path, text)
 
     assert len(found) == (2 if "triger" in text else 1)
-    assert any(one.startswith(place) and part in one for one in found)
-    assert all("\nhint: " in one for one in found)
+    assert any(problem.startswith(place) and part in problem for problem in found)
+    assert all("\nhint: " in problem for problem in found)
 
 
 def test_all_mistakes_are_told_at_once(tmp_path):
@@ -93,7 +93,7 @@ def test_all_mistakes_are_told_at_once(tmp_path):
     found = problems(tmp_path, text)
 
     assert len(found) == 8, found
-    assert {int(one.split(":")[1]) for one in found} == {2, 3, 4, 6, 7}
+    assert {int(problem.split(":")[1]) for problem in found} == {2, 3, 4, 6, 7}
 
 
 def test_a_deployment_that_cannot_be_read_is_a_problem(tmp_path):

@@ -49,8 +49,8 @@ def test_each_step_runs_where_and_when_it_should(lab):
     lab.write({"subject": {**steps, "trigger": 'echo "$PWD $COLOUR" >>log', "variables": "{COLOUR: red}"}}, "trials_at_most: 2\n")
     performed(lab, enough=9)
 
-    each = ["set_up subject {}", f"{lab.folder} red", "probe subject {}", "tear_down subject {}"]
-    assert lab.log == ["set_up_once subject 1", *(one.format(n) for n in (1, 2) for one in each), "tear_down_once subject 0"]
+    per_trial = ["set_up subject {}", f"{lab.folder} red", "probe subject {}", "tear_down subject {}"]
+    assert lab.log == ["set_up_once subject 1", *(step.format(n) for n in (1, 2) for step in per_trial), "tear_down_once subject 0"]
 
 
 def test_an_environment_stops_when_it_is_decided_and_at_the_limit(lab):
@@ -137,7 +137,7 @@ def test_a_set_up_that_fails_three_times_leaves_the_environment_alone(lab):
     assert [trial.reason for trial in trials if trial.environment == "a"] == ["`set_up` ended with exit code 4"] * 3
     assert [line.split()[0] for line in lab.log] == ["down"] * 3
     assert sum(trial.environment == "b" for trial in trials) == 5
-    (sentence,) = {one.sentence for one in progress} - {""}
+    (sentence,) = {report.sentence for report in progress} - {""}
     assert "`a` is skipped" in sentence and "`set_up` ended with exit code 4" in sentence
 
 
@@ -167,7 +167,7 @@ def test_a_tear_down_that_fails_is_told_and_keeps_the_outcome(lab):
     trials = performed(lab, enough=9, progress=progress)
 
     assert [trial.outcome for trial in trials] == [APPEARED] * 3
-    assert "`tear_down` ended with exit code 9" in next(one.sentence for one in progress if one.sentence)
+    assert "`tear_down` ended with exit code 9" in next(report.sentence for report in progress if report.sentence)
 
 
 @pytest.mark.parametrize("ask", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])

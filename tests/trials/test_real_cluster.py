@@ -45,7 +45,7 @@ def cluster(shared, monkeypatch, one_at_a_time):
 def test_alone_only_the_fault_of_the_service_itself_appears(file, outcome, one_at_a_time, tmp_path):
     """The reference of each lab file, which needs neither root nor a cluster."""
     lab = read_lab(EXAMPLE / file)
-    alone = lab._replace(environments=tuple(one for one in lab.environments if one.role == "reference"))
+    alone = lab._replace(environments=tuple(environment for environment in lab.environments if environment.role == "reference"))
     trials = perform(alone, tmp_path, lambda _, outcomes: len(outcomes) >= 2, lambda _: None, utc_now)
 
     assert [trial.outcome for trial in trials] == [outcome] * 2, trials
@@ -59,16 +59,16 @@ def test_a_fault_of_the_failover_appears_in_the_cluster_only_and_one_of_its_own_
     told = []
     trials = perform(read_lab(EXAMPLE / file), tmp_path, lambda _, outcomes: len(outcomes) >= 3, told.append, utc_now)
 
-    reasons = [trial.reason for trial in trials if trial.reason] + [one.sentence for one in told if one.sentence]
+    reasons = [trial.reason for trial in trials if trial.reason] + [report.sentence for report in told if report.sentence]
     found = {name: [trial.outcome for trial in trials if trial.environment == name] for name in ("subject", "reference")}
     assert found == {"subject": [in_the_cluster] * 3, "reference": [alone] * 3}, reasons
     assert reasons == []
     assert changed_evidence(tmp_path, trials) == () and all(trial.evidence for trial in trials)
     moved = [
-        (tmp_path / one.file).read_text()
+        (tmp_path / file.file).read_text()
         for trial in trials
         if trial.environment == "subject"
-        for one in trial.evidence
-        if "trigger.stdout" in one.file
+        for file in trial.evidence
+        if "trigger.stdout" in file.file
     ]
-    assert len(moved) == 3 and all("failover from node" in one for one in moved)
+    assert len(moved) == 3 and all("failover from node" in output for output in moved)

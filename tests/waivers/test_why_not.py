@@ -60,12 +60,12 @@ def test_json_says_what_the_text_says(capsys):
     validator("other-readings").validate(tree)
     assert tree["standpoints"]
     for point in tree["standpoints"]:
-        readings = {one["clause"]: one["readings"] for one in point["in_the_way"]}
+        readings = {blocker["clause"]: blocker["readings"] for blocker in point["in_the_way"]}
         for clause, found in readings.items():
             assert clause in flowing
-            assert all(one["words"] in flowing for one in found)
+            assert all(reading["words"] in flowing for reading in found)
             assert found[-1]["part"] == "waived"
-        assert all(readings[one["clause"]][one["reading"] - 1] for one in point["together"])
+        assert all(readings[choice["clause"]][choice["reading"] - 1] for choice in point["together"])
 
 
 def filled(letter: str) -> str:
@@ -203,9 +203,11 @@ def test_what_holds_or_is_unknown_or_is_no_requirement_is_not_asked_for(outcome,
     """A clause that holds, one that nobody looked at enough, and a duty are each refused in one sentence."""
     evidence, dates = ROOT / "examples" / "contoso-mail", ["--as-of", "2009-06-30", "--known", "2026-11-24"]
     _, out, _ = asked(capsys, "check", evidence, *dates, "--format", "json", "--exit-zero")
-    findings = [one for verdict in json.loads(out)["verdicts"] for one in verdict["findings"]]
+    findings = [finding for verdict in json.loads(out)["verdicts"] for finding in verdict["findings"]]
     kind = "duty" if outcome == "duty" else "requirement"
-    clause = next(one["clause"] for one in findings if one["kind"] == kind and (one["outcome"] == outcome or kind == "duty"))
+    clause = next(
+        finding["clause"] for finding in findings if finding["kind"] == kind and (finding["outcome"] == outcome or kind == "duty")
+    )
     code, out, complaint = asked(capsys, "waiver", "request", clause, evidence, *dates)
 
     assert (code, out) == (2, "")

@@ -67,8 +67,8 @@ def answer_by(
     answer = _with_gaps_filled(answer, deployment, verdict, others, question, waivers)
     kept = _plain(answer)
     if answer.status == NOT_COVERED and (components := components_of(deployment, verdict.issuer)):
-        bare = reduce(without_component, components, deployment)
-        without = _with_gaps_filled(_answer(bare, verdict.packs, question, waivers), bare, verdict, others, question, waivers)
+        stripped = reduce(without_component, components, deployment)
+        without = _with_gaps_filled(_answer(stripped, verdict.packs, question, waivers), stripped, verdict, others, question, waivers)
         kept |= {"without_third_parties": SUPPORTED} if without.status == SUPPORTED else {}
     if assumed := _duties_by_assumptions(deployment, (*verdict.packs, *others), question):
         kept["duties_assumed"] = assumed
@@ -82,12 +82,17 @@ def answer_by(
 def _duties_by_assumptions(deployment: Deployment, packs: Sequence[Compiled], question: Question) -> dict[str, bool]:
     """For duties that the known facts leave undecided, return whether they apply under the answer's assumptions."""
     verdicts = judge(deployment, packs)
-    unknown = {one.clause.id for verdict in verdicts for one in verdict.findings if one.clause.kind == "duty" and one.outcome == "unknown"}
+    unknown = {
+        finding.clause.id
+        for verdict in verdicts
+        for finding in verdict.findings
+        if finding.clause.kind == "duty" and finding.outcome == "unknown"
+    }
     if not unknown:
         return {}
     usual = settle(ground_of(Judgement(with_unnamed(deployment)[0], verdicts, question.as_of, question.known))).deployment
-    findings = (one for verdict in judge(usual, packs) for one in verdict.findings if one.clause.id in unknown)
-    return {one.clause.id: one.outcome == "true" for one in findings if one.outcome != "unknown"}
+    findings = (finding for verdict in judge(usual, packs) for finding in verdict.findings if finding.clause.id in unknown)
+    return {finding.clause.id: finding.outcome == "true" for finding in findings if finding.outcome != "unknown"}
 
 
 def _with_gaps_filled(
@@ -114,10 +119,11 @@ def _plain(answer: Answer) -> dict[str, Any]:
         "status": answer.status,
         "headline": answer.headline,
         "findings": [
-            {"clause": one.clause, "status": one.status, "text": one.text, "fix": one.fix, "unless": one.unless} for one in answer.findings
+            {"clause": finding.clause, "status": finding.status, "text": finding.text, "fix": finding.fix, "unless": finding.unless}
+            for finding in answer.findings
         ],
-        "questions": [{"text": one.text, "fields": list(one.fields), "how": one.how} for one in answer.questions],
-        "assumed": list(dict.fromkeys(one.text for one in answer.assumed)),
+        "questions": [{"text": question.text, "fields": list(question.fields), "how": question.how} for question in answer.questions],
+        "assumed": list(dict.fromkeys(assumption.text for assumption in answer.assumed)),
         "not_covered": list(answer.not_covered),
         "until": answer.until,
         "ends": answer.ends,

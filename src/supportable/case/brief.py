@@ -63,17 +63,19 @@ def answer_lines(kept: Mapping[str, Any], issuer: str, width: int) -> Iterator[s
 def status_in_words(summary: Mapping[str, Any]) -> str:
     """Describe the support status for a case list, starting with the overall status if the vendor's differs."""
     own, overall = summary.get("answer") or summary.get("level") or OPEN, summary.get("overall")
-    said = f"{issuer_name(str(summary.get('issuer', '')))}: {own.replace('-', ' ').replace(OPEN, 'undecided')}"
-    return f"{LABELS[overall].lower()}; {said}" if overall and overall != own else said
+    own_status = f"{issuer_name(str(summary.get('issuer', '')))}: {own.replace('-', ' ').replace(OPEN, 'undecided')}"
+    return f"{LABELS[overall].lower()}; {own_status}" if overall and overall != own else own_status
 
 
 def _left(found: Mapping[str, Any], width: int) -> Iterator[str]:
     """Yield the fixes and purchases that would make the deployment supported."""
     if found["status"] not in (NOT_SUPPORTED, OPEN):
         return
-    decisive = [one for one in found["findings"] if one["status"] == NOT_SUPPORTED or (one["unless"] and found["status"] == OPEN)]
-    ways = [f"to fix: {one['fix'] or one['text']}" for one in decisive]
-    ways += [f"alternatively: {one['unless']}" for one in decisive if one["unless"] and found["status"] == NOT_SUPPORTED]
+    decisive = [
+        finding for finding in found["findings"] if finding["status"] == NOT_SUPPORTED or (finding["unless"] and found["status"] == OPEN)
+    ]
+    ways = [f"to fix: {finding['fix'] or finding['text']}" for finding in decisive]
+    ways += [f"alternatively: {finding['unless']}" for finding in decisive if finding["unless"] and found["status"] == NOT_SUPPORTED]
     for way in dict.fromkeys(ways):
         yield from filled(printable(way), width, 0, 2)
 
@@ -95,13 +97,13 @@ def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> 
     """Yield each party's current duties, and the number of actions that are not yet required or allowed."""
     packs, issuer = case.sources, case.opening["issuer"]
     later, quoted = 0, {""}
-    for one in nexts:
-        if party not in ("", one.party):
+    for side in nexts:
+        if party not in ("", side.party):
             continue
-        later += len(one.not_yet) + len(one.unclear)
-        if one.now:
+        later += len(side.not_yet) + len(side.unclear)
+        if side.now:
             yield ""
-        for clause in {(each.clause.modality, each.clause.act): each.clause for each in one.now}.values():
+        for clause in {(duty.clause.modality, duty.clause.act): duty.clause for duty in side.now}.values():
             yield from filled(duty_sentence(clause, issuer, case.component), width, 0, 2)
             if clause.id in packs and (quote := cited(clause, packs[clause.id]).quote) not in quoted:
                 quoted.add(quote)
@@ -110,7 +112,7 @@ def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> 
                 yield from filled(f"It {clause.says.rstrip('.')}.", width, 2, 2)
             yield from filled(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 2, 2)
     yield ""
-    is_owed = any((each.clause.modality, each.clause.act) == ("must", HELP) for one in nexts for each in one.now)
+    is_owed = any((duty.clause.modality, duty.clause.act) == ("must", HELP) for side in nexts for duty in side.now)
     if case.answer is not None and case.answer["status"] == OPEN and not is_owed:
         yield from filled("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
     if later:
@@ -123,17 +125,17 @@ def changed(found: Compared, issuer: str, width: int) -> Iterator[str]:
     yield from filled(printable(f"now: {found.after}"), width, 2, 4)
     for remark in found.remarks:
         yield from filled(printable(remark), width, 2, 4)
-    for one in found.changes:
-        yield from filled(_change(one, issuer), width, 2, 4)
+    for change in found.changes:
+        yield from filled(_change(change, issuer), width, 2, 4)
     if not found.changes:
         yield "  no change to what either party must or may do"
     if found.today:
         yield from filled(printable(f"under today's policy: {found.today}"), width, 2, 4)
 
 
-def _change(one: Change, issuer: str) -> str:
-    when = "now" if one.now else "no longer"
-    return f"{provider_name(one.party, issuer, one.component)}, {when}: {duty_words(one.clause, one.component)}"
+def _change(change: Change, issuer: str) -> str:
+    when = "now" if change.now else "no longer"
+    return f"{provider_name(change.party, issuer, change.component)}, {when}: {duty_words(change.clause, change.component)}"
 
 
 def is_late(summary: Mapping[str, Any], today: str) -> bool:

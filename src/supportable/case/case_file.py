@@ -73,7 +73,7 @@ class CaseFile(NamedTuple):
         if isinstance(component, str):
             found = called(self.components, component) if component else self.component
             if found is None:
-                listed = "; ".join(described(one) for one in self.components)
+                listed = "; ".join(described(component) for component in self.components)
                 hint = f"its components: {listed}. To add one: `supportable case component {self.id} NAME`"
                 raise UsageError(f"case `{self.id}` has no component `{component}`", None, hint)
             component = found
@@ -101,4 +101,4 @@ class CaseFile(NamedTuple):
         referred = [view for view in views if any(refers_to_vendor(act) for _, act in view.ledger.state.done)] or views
         ends = {event.number for event in self.log if event.kind == "closed"}
         courses = [(view in referred, conduct(view.log, view.duties, today, view.earlier, view.component)) for view in views]
-        return together([[one for one in course if counts or one.number not in ends] for counts, course in courses])
+        return together([[objected for objected in course if counts or objected.number not in ends] for counts, course in courses])

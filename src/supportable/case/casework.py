@@ -74,8 +74,8 @@ def open_case(
     deployment = reading.deployment
     every = compiled_packs(opening.question)
     policy, verdict = judged(deployment, opening.question, opening.issuer, every)
-    folders = {folder.name: folder for folder in pack_folders(tuple(Path(one) for one in opening.question.packs))}
-    copies = {one.pack.id: copy_pack(_folder_of(one.pack.id, folders)) for one in (*policy.compiled, *policy.others)}
+    folders = {folder.name: folder for folder in pack_folders(tuple(Path(pack) for pack in opening.question.packs))}
+    copies = {compiled.pack.id: copy_pack(_folder_of(compiled.pack.id, folders)) for compiled in (*policy.compiled, *policy.others)}
     name = opening.name or _next_name(store, deployment.name)
     asked = {"documents": list(opening.question.documents), "as_of": opening.question.as_of, "known": opening.question.known}
     answer = answer_by(verdict, opening.question, policy.others, every=every, waivers=reading.waivers)
@@ -101,7 +101,10 @@ def open_case(
 
 
 def _packs_kept(packs: Iterable[Compiled], copies: Mapping[str, bytes]) -> list[dict[str, Any]]:
-    return [{"id": one.pack.id, "revision": one.pack.revision, "digest": sha256(copies[one.pack.id]).hexdigest()} for one in packs]
+    return [
+        {"id": compiled.pack.id, "revision": compiled.pack.revision, "digest": sha256(copies[compiled.pack.id]).hexdigest()}
+        for compiled in packs
+    ]
 
 
 def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
@@ -123,8 +126,8 @@ def found_in(reading: Reading, verdict: Verdict, answer: Mapping[str, Any] | Non
         "verdict": {**ends_of(verdict), "label": verdict.label},
         "answer": answer,
         "third_party": [component.plain() for component in components_of(reading.deployment, verdict.issuer)],
-        "read": [list(one) for one in reading.read],
-        "unread": [list(one) for one in reading.unread],
+        "read": [list(entry) for entry in reading.read],
+        "unread": [list(entry) for entry in reading.unread],
     }
 
 
@@ -238,7 +241,10 @@ def _case_by(log: tuple[Event, ...], judgements: Sequence[_Judged], policy: Poli
 
 def owed_after_removal(duties: Sequence[Duty], first: Sequence[Duty]) -> tuple[Duty, ...]:
     """Take the duties that follow a removal from the original evidence, because new evidence no longer shows the component."""
-    return (*(one for one in duties if "removal-done" not in one.clause.when), *(one for one in first if "removal-done" in one.clause.when))
+    return (
+        *(duty for duty in duties if "removal-done" not in duty.clause.when),
+        *(duty for duty in first if "removal-done" in duty.clause.when),
+    )
 
 
 class _Judged(NamedTuple):

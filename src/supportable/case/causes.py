@@ -36,17 +36,17 @@ def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution
         {name: value for name, value in parts[reference].items() if name in shared},
     )
     trials = [
-        (configuration, one.outcome)
-        for one in ledger.attempts
-        if (configuration := _configuration(found, parts[one.environment])) is not None
-        for _ in range(one.trials)
+        (configuration, attempt.outcome)
+        for attempt in ledger.attempts
+        if (configuration := _configuration(found, parts[attempt.environment])) is not None
+        for _ in range(attempt.trials)
     ]
     return Attribution(found, attribute(found, trials, ledger.goal))
 
 
 def causes_of(store: Contents, ledger: Ledger) -> tuple[str, ...]:
     """Return the components that the trials have shown to cause the issue, if any."""
-    roles = [one.role for one in ledger.environments.values()]
+    roles = [environment.role for environment in ledger.environments.values()]
     if (roles.count("subject"), roles.count("reference")) != (1, 1):
         return ()
     return attribution_of(store, ledger, case="").step.causes or ()
@@ -58,7 +58,7 @@ def causes_words(causes: Sequence[str]) -> str:
     >>> causes_words(["cluster.service", "driver"])
     'the cluster service together with driver'
     """
-    return " together with ".join("the cluster service" if one == CLUSTER_FIELD else one for one in causes)
+    return " together with ".join("the cluster service" if cause == CLUSTER_FIELD else cause for cause in causes)
 
 
 def _only(ledger: Ledger, role: str, case: str) -> str:
@@ -75,7 +75,9 @@ def _only(ledger: Ledger, role: str, case: str) -> str:
 
 def _components(store: Contents, ledger: Ledger, environment: Environment) -> Mapping[str, str]:
     """Return the components of an environment: those named by its trials, or else the facts of its deployment."""
-    named = next((dict(one.components) for one in ledger.attempts if one.environment == environment.name and one.components), None)
+    named = next(
+        (dict(attempt.components) for attempt in ledger.attempts if attempt.environment == environment.name and attempt.components), None
+    )
     if named is not None:
         return named
     return components_of(kept_deployment(store, environment.digest))
@@ -94,6 +96,6 @@ def components_of(deployment: Deployment) -> dict[str, str]:
 
 def _configuration(found: Sequence[Difference], parts: Mapping[str, str]) -> Configuration | None:
     """Return the components that are as in the subject, or `None` if any matches neither the subject nor the reference."""
-    if any(parts.get(one.component) not in (one.subject, one.reference) for one in found):
+    if any(parts.get(difference.component) not in (difference.subject, difference.reference) for difference in found):
         return None
-    return frozenset(one.component for one in found if parts[one.component] == one.subject)
+    return frozenset(difference.component for difference in found if parts[difference.component] == difference.subject)

@@ -167,7 +167,7 @@ def _without_secrets(body: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _beside(beside: Beside) -> dict[str, Any]:
-    found = {"person": beside.person, "files": [list(one) for one in beside.files]}
+    found = {"person": beside.person, "files": [list(entry) for entry in beside.files]}
     return {name: value for name, value in found.items() if value}
 
 
@@ -300,7 +300,7 @@ def _check_correction(log: Sequence[Event], number: int) -> None:
         raise CaseError(
             "the opening event cannot be corrected", None, "use `case evidence` to add evidence, or `case record CASE related ...`"
         )
-    event = next((one for one in log if one.number == number), None)
+    event = next((event for event in log if event.number == number), None)
     if event is None:
         raise UsageError(f"event {number} does not exist", None, "`supportable case show` lists the event numbers")
     if number in struck(log):
@@ -308,7 +308,7 @@ def _check_correction(log: Sequence[Event], number: int) -> None:
     if event.kind == "removed":
         raise CaseError("erased text cannot be restored", None, "record it again")
     gone = struck(log)
-    later = [one.number for one in log[number:] if one.kind == "judged" and one.number not in gone]
+    later = [event.number for event in log[number:] if event.kind == "judged" and event.number not in gone]
     if event.kind == "judged" and later:
         hint = f"correct event {later[-1]} first, then this one, and add the later evidence again"
         raise CaseError(f"the facts of event {number} are included in the evidence of event {later[-1]}", None, hint)
@@ -390,7 +390,7 @@ def _one_of(text: str, known: Sequence[str], what: str) -> None:
 
 def acts_of(party: str, duties: Iterable[Duty], component: Component = CLUSTER_SERVICE) -> tuple[str, ...]:
     """Return the actions that can be recorded for a party and component: the built-in ones and those named by its clauses."""
-    named = [one.clause.act for one in duties if one.clause.party == party]
+    named = [duty.clause.act for duty in duties if duty.clause.party == party]
     return tuple(dict.fromkeys([*(name for name, act in ACTS.items() if party in act.by and is_for(name, component)), *named]))
 
 
@@ -417,7 +417,7 @@ def _check_act(party: str, act: str, duties: tuple[Duty, ...], component: Compon
         hint = "`supportable case component CASE` lists the components of the case or adds one"
         raise UsageError(f"`{act}` does not apply to {component.name}", None, hint)
     if act in ACTS:
-        who = " or the ".join(one.replace("-", " ") for one in ACTS[act].by)
+        who = " or the ".join(party.replace("-", " ") for party in ACTS[act].by)
         raise UsageError(
             f"only the {who} can {act_words(act, component)}, not the {party.replace('-', ' ')}",
             None,
@@ -433,7 +433,7 @@ def _tried(log: Sequence[Event], command: Try) -> dict[str, Any]:
     if not 1 <= command.trials <= TRIALS_MAX:
         raise UsageError(f"{command.trials} trials cannot be recorded", None, f"specify a count from 1 to {TRIALS_MAX:,}")
     gone = struck(log)
-    for event in (one for one in log if one.number not in gone):
+    for event in (logged for logged in log if logged.number not in gone):
         before = event.body.get("environment") if event.kind == "tried" else None
         if before is not None and before["name"] == environment.name and before["digest"] != environment.digest:
             raise CaseError(
@@ -448,7 +448,7 @@ def _tried(log: Sequence[Event], command: Try) -> dict[str, Any]:
         "when": command.when,
         "trials": command.trials,
         "reason": command.reason,
-        "evidence": [list(one) for one in command.evidence],
-        "components": [list(one) for one in command.components],
+        "evidence": [list(entry) for entry in command.evidence],
+        "components": [list(entry) for entry in command.components],
         **({"vouched_by": command.vouched_by} if command.vouched_by else {}),
     }

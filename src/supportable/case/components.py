@@ -94,7 +94,9 @@ def called(components: Sequence[Component], text: str) -> Component | None:
         component for component in components if is_called(component, text)
     ]
     if len(found) > 1:
-        raise UsageError(f"`{text}` matches several components", None, f"specify one of them: {', '.join(one.id for one in found)}")
+        raise UsageError(
+            f"`{text}` matches several components", None, f"specify one of them: {', '.join(component.id for component in found)}"
+        )
     return found[0] if found else None
 
 

@@ -47,25 +47,25 @@ def next_acts(state: State, duties: Iterable[Duty]) -> tuple[Next, ...]:
     found = standings(duties, state)
     made = []
     for party in PARTIES:
-        own = [one for one in found if one.clause.party == party]
+        own = [duty for duty in found if duty.clause.party == party]
         if own:
-            sorted_by = {place: tuple(one for one in own if _place(one) == place) for place in Next._fields[1:]}
+            sorted_by = {place: tuple(duty for duty in own if _place(duty) == place) for place in Next._fields[1:]}
             made.append(Next(party, **sorted_by))
     return tuple(made)
 
 
-def _place(one: Standing) -> str:
-    clause = one.clause
+def _place(duty: Standing) -> str:
+    clause = duty.clause
     if not clause.when and not clause.until:
         return "always"
-    if one.ended:
+    if duty.ended:
         return "ended"
-    if one.truth is TRUE:
-        return "done" if one.done and clause.modality in _FINISHED and clause.act not in ONGOING else "now"
-    if clause.modality == "may" or one.truth is FALSE:
+    if duty.truth is TRUE:
+        return "done" if duty.done and clause.modality in _FINISHED and clause.act not in ONGOING else "now"
+    if clause.modality == "may" or duty.truth is FALSE:
         return "not_yet"
     # A duty with unrecorded conditions is not due yet, but one that may or may not apply could be.
-    return "not_yet" if one.lacking and one.applies is TRUE else "unclear"
+    return "not_yet" if duty.lacking and duty.applies is TRUE else "unclear"
 
 
 Earlier = Sequence[tuple[str, Sequence[Duty]]]
@@ -84,19 +84,21 @@ def conduct(
     for done in happened(log):
         if done.kind in ("acted", "closed") and fold.is_about(done):
             then = next((own for until, own in earlier if done.when < until), duties)
-            found += [Objected(done.number, done.when, one) for one in _objections(then, fold.state_now(), done, component)]
+            found += [Objected(done.number, done.when, objection) for objection in _objections(then, fold.state_now(), done, component)]
         fold.take(done)
     found += _not_met(log, fold.ledger(), duties, today)
-    return tuple(one._replace(objection=one.objection._replace(component=component)) for one in found)
+    return tuple(objected._replace(objection=objected.objection._replace(component=component)) for objected in found)
 
 
 def together(courses: Sequence[Sequence[Objected]]) -> tuple[Objected, ...]:
     """Merge the objections for several components without duplicates. Those about events come first, in chronological order."""
     once: dict[tuple[object, ...], Objected] = {}
-    for one in (one for course in courses for one in course):
-        held = one.objection
-        once.setdefault((one.number, held.kind, held.party, act_words(held.act, held.component), held.clause and held.clause.id), one)
-    return tuple(sorted(once.values(), key=lambda one: (not one.number, one.when)))
+    for objected in (objected for course in courses for objected in course):
+        held = objected.objection
+        once.setdefault(
+            (objected.number, held.kind, held.party, act_words(held.act, held.component), held.clause and held.clause.id), objected
+        )
+    return tuple(sorted(once.values(), key=lambda objected: (not objected.number, objected.when)))
 
 
 def _objections(duties: Sequence[Duty], state: State, done: Done, component: Component) -> Iterator[Objection]:
@@ -106,26 +108,26 @@ def _objections(duties: Sequence[Duty], state: State, done: Done, component: Com
         return
     if body["end"] == "unresolved" and body["by"] != "customer":
         held = objections(duties, state, body["by"], "end-help", component)
-        yield from (one._replace(why=f"closed unresolved: {one.why}") for one in held)
+        yield from (objection._replace(why=f"closed unresolved: {objection.why}") for objection in held)
     if body["end"] == "referred" and not any(act.startswith("refer-to-") for _, act in state.done):
-        referring = [one for one in duties if one.clause.act.startswith("refer-to-") and one.applies is not FALSE]
+        referring = [duty for duty in duties if duty.clause.act.startswith("refer-to-") and duty.applies is not FALSE]
         why = "closed as referred, and no referral is recorded"
-        yield from (Objection(kind=NOT_MET, party=body["by"], act=one.clause.act, clause=one.clause, why=why) for one in referring[:1])
+        yield from (Objection(kind=NOT_MET, party=body["by"], act=duty.clause.act, clause=duty.clause, why=why) for duty in referring[:1])
 
 
 def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today: str) -> Iterator[Objected]:
     state = ledger.state
     # A closed case has no duties, so evaluate them as if it were still open.
-    owed = [one for one in standings(duties, state._replace(is_open=True)) if one.truth is TRUE and one.clause.modality in _FINISHED]
+    owed = [duty for duty in standings(duties, state._replace(is_open=True)) if duty.truth is TRUE and duty.clause.modality in _FINISHED]
     for line in ledger.deadlines:
-        clause = next((one.clause for one in owed if (one.clause.party, one.clause.act) == (line.party, line.act)), None)
+        clause = next((duty.clause for duty in owed if (duty.clause.party, duty.clause.act) == (line.party, line.act)), None)
         done = ledger.first_done.get((line.party, line.act), "")
         if line.until < (done[:10] or today):
             what = f"was done on {done[:10]}, after {line.until}" if done else f"was due by {line.until}"
             by_whom = "" if clause is not None else "; the policy does not require it"
             why = f"{what}, as agreed in event {line.number}{by_whom}"
             yield Objected(0, "", Objection(kind=NOT_MET, party=line.party, act=line.act, clause=clause, why=why))
-    met = {one.number: one.when for one in happened(log)}
+    met = {done.number: done.when for done in happened(log)}
     for asked in ledger.requests:
         if asked.until and asked.until < (met[asked.met][:10] if asked.met else today):
             why = f"was due by {asked.until}, as requested in event {asked.number}; the policy does not require it"
@@ -134,10 +136,10 @@ def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today
     if state.end not in ("referred", "unresolved"):
         return
     agreed = {(line.party, line.act) for line in ledger.deadlines}
-    for one in owed:
-        clause = one.clause
+    for duty in owed:
+        clause = duty.clause
         if state.end == "referred" and clause.party in VENDORS:
             continue  # the other vendor's work starts where this case ends
-        if not one.done and (clause.when or clause.until) and (clause.party, clause.act) not in agreed:
+        if not duty.done and (clause.when or clause.until) and (clause.party, clause.act) not in agreed:
             why = "the case was closed with no record that it was " + ("done" if clause.modality == "must" else "tried")
             yield Objected(0, "", Objection(kind=NOT_MET, party=clause.party, act=clause.act, clause=clause, why=why))

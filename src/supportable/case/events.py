@@ -93,7 +93,7 @@ def texts_of(event: Event) -> dict[str, Any]:
 def unsealed(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
     """Rebuild a readable event from its hashed body and its separately stored text."""
     seals = event.body.get(SEALED)
-    if not isinstance(seals, Mapping) or not all(type(one) is str and _DIGEST.fullmatch(one) for one in seals.values()):
+    if not isinstance(seals, Mapping) or not all(type(seal) is str and _DIGEST.fullmatch(seal) for seal in seals.values()):
         return event
     if not seals or not seals.keys() <= event.body.keys() or (salt and seals.keys() != texts.keys()):
         return event
@@ -176,13 +176,13 @@ def check_log(
 
 def to_line(event: Event) -> str:
     """Serialise an event as one line of JSON, without a line ending."""
-    told = event._replace(body=sealed_body(event))._asdict()
-    del told["seals"]
+    fields = event._replace(body=sealed_body(event))._asdict()
+    del fields["seals"]
     if event.salt:
-        told["texts"] = texts_of(event)
+        fields["texts"] = texts_of(event)
     else:
-        del told["salt"]
-    return canonical(told).decode()
+        del fields["salt"]
+    return canonical(fields).decode()
 
 
 def from_line(text: str, place: Place | None = None) -> Event:
@@ -223,8 +223,8 @@ def _seal(event: Event) -> str:
 
 
 def _digest(event: Event) -> str:
-    said = {"case": event.case, "number": event.number, "at": event.at, "kind": event.kind, "previous": event.previous}
-    return sha256(canonical({**said, "body": sealed_body(event)})).hexdigest()
+    fields = {"case": event.case, "number": event.number, "at": event.at, "kind": event.kind, "previous": event.previous}
+    return sha256(canonical({**fields, "body": sealed_body(event)})).hexdigest()
 
 
 def _ill_formed(event: Event) -> Iterator[str]:

@@ -100,7 +100,7 @@ def _today(case: CaseFile, today: Question) -> str:
 
 def _changes(before: CaseFile, after: CaseFile) -> Iterator[Change]:
     then, now = (
-        {(one.party, (each.clause.modality, each.clause.act)): each.clause for one in case.next_acts() for each in one.now}
+        {(side.party, (duty.clause.modality, duty.clause.act)): duty.clause for side in case.next_acts() for duty in side.now}
         for case in (before, after)
     )
     yield from (
@@ -127,11 +127,13 @@ def judge_environment(
     answer = answer_by(verdict, question_of(case.opening), policy.others)
     level = level_word(verdict.level) if verdict.applies else None
     supposed: tuple[str, ...] = ()
-    missing = tuple(dict.fromkeys(read.field for one in verdict.findings for read in one.missing if one.clause.kind == "requirement"))
+    missing = tuple(
+        dict.fromkeys(read.field for finding in verdict.findings for read in finding.missing if finding.clause.kind == "requirement")
+    )
     if answer is not None and level != "full":
         level = LEVELS.get(answer["status"])
         supposed = tuple(answer["assumed"]) if level == "full" else ()
-        missing = () if level == "full" else tuple([one["text"] for one in answer["questions"]] + answer["not_covered"])
+        missing = () if level == "full" else tuple([question["text"] for question in answer["questions"]] + answer["not_covered"])
     if vouched and level in ("limited", "unsupported"):
         why = answer["headline"] if answer is not None else verdict.label
         raise CaseError(

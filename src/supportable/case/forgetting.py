@@ -33,7 +33,7 @@ def forget(log: Sequence[Event], numbers: Collection[int]) -> tuple[Removal, dic
     gone = {int(number) for event in log if event.kind == REMOVAL for number in event.body["restated"]}
     whole = [event for event in chosen if not event.seals and event.number not in gone and any(event.body.get(name) for name in APART)]
     files = files_only_of(log, {event.number for event in apart})
-    efforts = {one.number: one.body["first"] for one in happened(log) if one.body.get("what") == "effort"}
+    efforts = {done.number: done.body["first"] for done in happened(log) if done.body.get("what") == "effort"}
     restated = {str(event.number): _bare(event, efforts) for event in whole}
     removal = Removal(texts=tuple(event.number for event in apart), bodies=tuple(event.number for event in whole), contents=files)
     found = {"events": [event.number for event in (*apart, *whole)], "emptied": list(removal.bodies), "restated": restated}
@@ -43,7 +43,7 @@ def forget(log: Sequence[Event], numbers: Collection[int]) -> tuple[Removal, dic
 def without_texts(log: Sequence[Event], removal: Removal) -> tuple[Event, ...]:
     """Return a log as it will read after an erasure."""
     gone = {*removal.texts, *removal.bodies}
-    efforts = {one.number: one.body["first"] for one in happened(log) if one.body.get("what") == "effort"}
+    efforts = {done.number: done.body["first"] for done in happened(log) if done.body.get("what") == "effort"}
     return tuple(event._replace(body=_bare(event, efforts), salt="") if event.number in gone else event for event in log)
 
 

@@ -78,14 +78,14 @@ class Interval(NamedTuple):
 
 def interval(decision: Decision) -> Interval:
     """Return the positions for drawing the bounds of a trial result."""
-    return Interval(*(20 + round(480 * one) for one in (decision.lower, decision.upper, decision.goal.rate)))
+    return Interval(*(20 + round(480 * rate) for rate in (decision.lower, decision.upper, decision.goal.rate)))
 
 
 def grouped(found: Sequence[Objected]) -> list[tuple[str, list[tuple[str, list[Objected]]]]]:
     """Group objections by party and then by kind, preserving their order."""
     made: dict[str, dict[str, list[Objected]]] = {}
-    for one in found:
-        made.setdefault(one.objection.party, {}).setdefault(one.objection.kind, []).append(one)
+    for objected in found:
+        made.setdefault(objected.objection.party, {}).setdefault(objected.objection.kind, []).append(objected)
     return [(party, list(kinds.items())) for party, kinds in made.items()]
 
 
@@ -166,7 +166,7 @@ class Report:
 
     def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", _full: bool = True) -> str:
         """Render each party's current duties, and the conditions of the others."""
-        shown = [one._asdict() for one in nexts if party in ("", one.party)]
+        shown = [side._asdict() for side in nexts if party in ("", side.party)]
         silent = silent_parties(case, nexts, party)
         return self._case(
             "case/pages/next.html.jinja",
@@ -183,7 +183,7 @@ class Report:
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
         """Render the compliance problems as of `today`, by party and kind."""
-        parties = {one.objection.party for one in found}
+        parties = {objected.objection.party for objected in found}
         return self._case(
             "case/pages/conduct.html.jinja",
             "Compliance with the policy",
@@ -191,7 +191,7 @@ class Report:
             groups=grouped(found),
             kind_words=KIND_WORDS,
             events={event.number: event for event in case.log},
-            silent=[one for one in ("support-provider", "customer") if one not in parties],
+            silent=[party for party in ("support-provider", "customer") if party not in parties],
             acts=sum(event.kind in ("acted", "closed") for event in case.log),
             today=today,
         )
@@ -209,20 +209,20 @@ class Report:
             events=events,
         )
 
-    def rehearsal(self, one: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: Rehearsed) -> str:
         """Render the possible outcomes of a case, with a diagram of its stages."""
-        shown = diagram(one.rehearsal, stage=one.stage)
+        shown = diagram(rehearsed.rehearsal, stage=rehearsed.stage)
         return self._page(
             "case/pages/rehearsal.html.jinja",
-            sources_of(one.verdict, *one.others),
+            sources_of(rehearsed.verdict, *rehearsed.others),
             shown.component,
-            one.as_of,
-            title=f"{one.deployment.name}: possible outcomes of a support case",
-            one=one,
-            found=one.rehearsal,
+            rehearsed.as_of,
+            title=f"{rehearsed.deployment.name}: possible outcomes of a support case",
+            rehearsed=rehearsed,
+            found=rehearsed.rehearsal,
             shown=shown,
             map=draw(shown),
-            related=relationships(one.deployment, one.verdict, one.as_of),
+            related=relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of),
             relation_tones=_RELATION_TONES,
             followed=FOLLOWED,
             gap_titles=GAP_TITLES,
@@ -232,9 +232,9 @@ class Report:
         """Render the trial result for each environment."""
         return self._case("case/pages/reproduction.html.jinja", "Trial results", case, found=found, interval=interval)
 
-    def plan(self, one: Plan) -> str:
+    def plan(self, plan: Plan) -> str:
         """Return how many trials a goal needs."""
-        return self._page("case/pages/plan.html.jinja", {}, title="Reproduction plan", plan=one)
+        return self._page("case/pages/plan.html.jinja", {}, title="Reproduction plan", plan=plan)
 
 
 def _row(case: str, first: str, last: str, count: int, summary: Mapping[str, Any]) -> tuple[str, str, str, int, dict[str, Any]]:

@@ -55,11 +55,11 @@ def case_of(case: CaseFile) -> dict[str, Any]:
         "without_component": state.without,
         "known_issue": state.known_issue,
         "shown_by": dict(sorted(ledger.shown.items())),
-        "deadlines": [one._asdict() for one in ledger.deadlines],
+        "deadlines": [deadline._asdict() for deadline in ledger.deadlines],
         "receipt": {"number": case.log[-1].number, "digest": case.log[-1].digest},
         "answer": case.answer,
         **case.ledger.about._asdict(),
-        "requests": [one._asdict() for one in case.ledger.requests],
+        "requests": [request._asdict() for request in case.ledger.requests],
         "replied": case.ledger.replied._asdict() if case.ledger.replied is not None else None,
         "causes_by_trials": list(case.causes),
         "next_step": step._asdict() if step is not None else None,
@@ -99,34 +99,34 @@ def clause_of(clause: Clause | None) -> dict[str, Any] | None:
     }
 
 
-def standing_of(one: Standing) -> dict[str, Any]:
+def standing_of(duty: Standing) -> dict[str, Any]:
     """Return the status of a duty as JSON values."""
-    clause = one.clause
+    clause = duty.clause
     return {
         "modality": clause.modality,
         "act": clause.act,
-        "in_force": one.truth.name.lower(),
-        "applies": one.applies.name.lower(),
-        "done": one.done,
+        "in_force": duty.truth.name.lower(),
+        "applies": duty.applies.name.lower(),
+        "done": duty.done,
         "lacking": [
-            {"condition": name, "truth": truth.name.lower(), "record": one.component.fill(CONDITION_OF[name].record)}
-            for name, truth in one.lacking
+            {"condition": name, "truth": truth.name.lower(), "record": duty.component.fill(CONDITION_OF[name].record)}
+            for name, truth in duty.lacking
         ],
         **(clause_of(clause) or {}),
     }
 
 
-def duty_of(one: Standing) -> dict[str, Any]:
+def duty_of(duty: Standing) -> dict[str, Any]:
     """Like `standing_of`, plus the date on which the text was replaced, which the packet schema does not have."""
-    return {**standing_of(one), "replaced": one.replaced or None}
+    return {**standing_of(duty), "replaced": duty.replaced or None}
 
 
-def objection_of(one: Objected) -> dict[str, Any]:
+def objection_of(objected: Objected) -> dict[str, Any]:
     """Return a compliance problem as JSON values."""
-    objection = one.objection
+    objection = objected.objection
     return {
-        "event": one.number or None,
-        "when": one.when or None,
+        "event": objected.number or None,
+        "when": objected.when or None,
         "kind": objection.kind,
         "party": objection.party,
         "act": objection.act,
@@ -150,10 +150,10 @@ def course_of(course: Sequence[Transition]) -> list[dict[str, Any]]:
     ]
 
 
-def _worst(one: Worst | None) -> dict[str, Any] | None:
-    if one is None:
+def _worst(worst: Worst | None) -> dict[str, Any] | None:
+    if worst is None:
         return None
-    return {"end": one.end, "course": course_of(one.course), "left_undone": [clause_of(clause) for clause in one.neglected]}
+    return {"end": worst.end, "course": course_of(worst.course), "left_undone": [clause_of(clause) for clause in worst.neglected]}
 
 
 def decision_of(environment: Environment, decision: Decision) -> dict[str, Any]:
@@ -196,7 +196,10 @@ class Report:
 
     def compared(self, case: CaseFile, found: Compared) -> str:
         """Return what new evidence changed."""
-        changes = [{"party": one.party, "now": one.now, "act": one.clause.act, **(clause_of(one.clause) or {})} for one in found.changes]
+        changes = [
+            {"party": change.party, "now": change.now, "act": change.clause.act, **(clause_of(change.clause) or {})}
+            for change in found.changes
+        ]
         return _document(
             case=case_of(case), before=found.before, after=found.after, changes=changes, today=found.today or None, remarks=found.remarks
         )
@@ -204,27 +207,27 @@ class Report:
     def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", _full: bool = True) -> str:
         """Return the status of every duty of every party."""
         found = [
-            {"party": one.party, **{name: [duty_of(each) for each in getattr(one, name)] for name in Next._fields[1:]}}
-            for one in nexts
-            if party in ("", one.party)
+            {"party": side.party, **{name: [duty_of(duty) for duty in getattr(side, name)] for name in Next._fields[1:]}}
+            for side in nexts
+            if party in ("", side.party)
         ]
         return _document(case=case_of(case), next=found if case.ledger.state.is_open else [])
 
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
         """Return the compliance problems."""
-        return _document(case=case_of(case), until=today, objections=[objection_of(one) for one in found])
+        return _document(case=case_of(case), until=today, objections=[objection_of(objected) for objected in found])
 
-    def rehearsal(self, one: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: Rehearsed) -> str:
         """Return the possible outcomes of a case."""
-        found, related = one.rehearsal, relationships(one.deployment, one.verdict, one.as_of)
+        found, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
         return _document(
-            deployment=one.deployment.name,
-            as_of=one.as_of,
-            known=one.known,
-            verdict=verdict_of(one.verdict),
-            answer=one.answer,
+            deployment=rehearsed.deployment.name,
+            as_of=rehearsed.as_of,
+            known=rehearsed.known,
+            verdict=verdict_of(rehearsed.verdict),
+            answer=rehearsed.answer,
             component=found.exploration.component.plain(),
-            other_components=[component.plain() for component in one.other_components],
+            other_components=[component.plain() for component in rehearsed.other_components],
             states=len(found.exploration.steps),
             asked=[
                 {
@@ -254,17 +257,21 @@ class Report:
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
         """Return the trial result for each environment."""
-        return _document(case=case_of(case), goal=_goal(case.ledger.goal), environments=[decision_of(*one) for one in found])
+        return _document(case=case_of(case), goal=_goal(case.ledger.goal), environments=[decision_of(*result) for result in found])
 
-    def plan(self, one: Plan) -> str:
+    def plan(self, plan: Plan) -> str:
         """Return how many trials a goal needs."""
         return _document(
-            plan={**one._asdict(), "goal": one.goal._asdict(), "expected": {"at_background": one.expected[0], "at_rate": one.expected[1]}}
+            plan={
+                **plan._asdict(),
+                "goal": plan.goal._asdict(),
+                "expected": {"at_background": plan.expected[0], "at_rate": plan.expected[1]},
+            }
         )
 
     def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
         """Return the latest entry and any compliance problems that it causes."""
-        return _document(case=case_of(case), event=event_of(case.log[-1]), objections=[objection_of(one) for one in held])
+        return _document(case=case_of(case), event=event_of(case.log[-1]), objections=[objection_of(objected) for objected in held])
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
         """Return the result of verifying a case."""
@@ -277,18 +284,20 @@ class Report:
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
         """Return the results of a lab run."""
-        return _document(lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*one) for one in found])
+        return _document(
+            lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in found]
+        )
 
     def attribution(self, case: CaseFile, found: Sequence[Difference], step: Attributed) -> str:
         """Return which component makes the issue appear, or what to try next."""
         return _document(
             case=case_of(case),
-            differences=[one._asdict() for one in found],
+            differences=[difference._asdict() for difference in found],
             causes=step.causes,
             next=sorted(step.next) if step.next is not None else None,
             more_at_least=step.more_at_least,
             why=step.why,
             contradiction=step.contradiction,
-            tried=[{"as_in_the_subject": sorted(one), "outcome": decision.outcome} for one, decision in step.tried],
-            skipped=[{"as_in_the_subject": sorted(one), "reason": reason} for one, reason in step.skipped],
+            tried=[{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried],
+            skipped=[{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped],
         )

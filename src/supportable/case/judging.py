@@ -55,7 +55,7 @@ def judged(deployment: Deployment, question: Question, issuer: str, compiled: Se
     """Return the policy and verdict of the one vendor that applies. Pass `compiled` if the packs are already loaded."""
     compiled = compiled or compiled_packs(question)
     verdicts = judge_deployment(deployment, compiled)
-    speaking = [one for one in verdicts if one.applies and (not issuer or one.issuer == issuer)]
+    speaking = [verdict for verdict in verdicts if verdict.applies and (not issuer or verdict.issuer == issuer)]
     if not speaking:
         whose = f" from {issuer_name(issuer)}" if issuer else ""
         raise CaseError(
@@ -64,19 +64,23 @@ def judged(deployment: Deployment, question: Question, issuer: str, compiled: Se
             "a case needs a policy that applies; run `supportable check` to see which facts are missing",
         )
     # A document that only might apply is no reason to ask which vendor is meant.
-    applying = tuple(one for one in verdicts if one.applies)
+    applying = tuple(verdict for verdict in verdicts if verdict.applies)
     involved = ground_of(Judgement(deployment=deployment, verdicts=applying, as_of=question.as_of, known=question.known)).involved
-    speaking = [one for one in speaking if one.issuer in involved] or speaking
-    vendors = case_vendors(deployment, [one.issuer for one in speaking])
-    speaking = [one for one in speaking if one.issuer in vendors]
+    speaking = [verdict for verdict in speaking if verdict.issuer in involved] or speaking
+    vendors = case_vendors(deployment, [verdict.issuer for verdict in speaking])
+    speaking = [verdict for verdict in speaking if verdict.issuer in vendors]
     if len(speaking) > 1:
-        names = ", ".join(one.issuer for one in speaking)
+        names = ", ".join(verdict.issuer for verdict in speaking)
         raise UsageError(
             f"several vendors' policies apply to `{deployment.name}`: {names}", None, "choose the vendor of the case with `--issuer`"
         )
     chosen = speaking[0]
-    others = tuple(one for one in compiled if one.pack.issuer != chosen.issuer and one.pack.issuer in involved)
-    return Policy(chosen.issuer, tuple(one for one in compiled if one.pack.issuer == chosen.issuer), others), chosen
+    others = tuple(
+        compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != chosen.issuer and compiled_pack.pack.issuer in involved
+    )
+    return Policy(
+        chosen.issuer, tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer == chosen.issuer), others
+    ), chosen
 
 
 def case_vendors(deployment: Deployment, involved: Sequence[str]) -> list[str]:
@@ -90,7 +94,7 @@ def case_vendors(deployment: Deployment, involved: Sequence[str]) -> list[str]:
 
 def by_policy(deployment: Deployment, policy: Policy) -> Verdict:
     """Return the verdict of the issuer of a policy."""
-    return next(one for one in judge_deployment(deployment, policy.compiled) if one.issuer == policy.issuer)
+    return next(verdict for verdict in judge_deployment(deployment, policy.compiled) if verdict.issuer == policy.issuer)
 
 
 def question_of(opening: Mapping[str, Any], today: Question | None = None) -> Question:
@@ -162,11 +166,11 @@ def kept_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None)
     question = question_of(opening, Question(cache=cache))
     shipped = {folder.name: folder for folder in pack_folders()}
     made = []
-    for one in (*opening["packs"], *opening.get("other_packs", ())):
-        folder = shipped.get(one["id"])
-        if folder is not None and sha256(copy_pack(folder)).hexdigest() == one["digest"]:
+    for entry in (*opening["packs"], *opening.get("other_packs", ())):
+        folder = shipped.get(entry["id"])
+        if folder is not None and sha256(copy_pack(folder)).hexdigest() == entry["digest"]:
             made.append(opened_pack(folder, question))
         else:
-            made.append(compile_pack(select(load_copy(store.content(one["digest"])), question.documents, question.as_of, question.known)))
+            made.append(compile_pack(select(load_copy(store.content(entry["digest"])), question.documents, question.as_of, question.known)))
     own = len(opening["packs"])
     return Policy(opening["issuer"], tuple(made[:own]), tuple(made[own:]))

@@ -97,9 +97,9 @@ class _Draft(ABC):
         other = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
         self.component = self.own._replace(maker=other) if is_other else self.own
         """The component, with the target of the referral as its vendor."""
-        duties = [one for one in own_duties(case) if one.applies is TRUE]
-        related = (one for one in duties if kind_of(one.clause.act) == kind_of(due.act) != "" and is_permission(one, one.clause.act))
-        promised = (one for one in duties if one.clause.act == HELP and one.truth is TRUE and one.clause.modality != "may")
+        duties = [duty for duty in own_duties(case) if duty.applies is TRUE]
+        related = (duty for duty in duties if kind_of(duty.clause.act) == kind_of(due.act) != "" and is_permission(duty, duty.clause.act))
+        promised = (duty for duty in duties if duty.clause.act == HELP and duty.truth is TRUE and duty.clause.modality != "may")
         self.rule = due.rule or next(related, None) or next(promised, None)
         """The duty to cite. If no clause covers the action, a permission of the same kind, or else the promise of help."""
 
@@ -137,7 +137,7 @@ class _Draft(ABC):
 
     def written(self, rule: Standing) -> Clause:
         """Return the clause as written in its pack. A case also derives duties from other duties and from requirements."""
-        return next((one.clause for one in self.case.verdict.findings if one.clause.id == rule.clause.id), rule.clause)
+        return next((finding.clause for finding in self.case.verdict.findings if finding.clause.id == rule.clause.id), rule.clause)
 
     def is_written(self, rule: Standing) -> bool:
         """Whether a duty is written in its pack rather than derived."""
@@ -214,9 +214,9 @@ class _Objection(_Draft):
         act, done = self.due.act, self.due.done
         assert done is not None
         did = "referred us to {maker}" if kind_of(act) == REFERRAL else _DID.get(act)
-        told = self.component.fill(did) if did else f"chose to {first_words(act_words(act, self.own), 15)}"
+        action = self.component.fill(did) if did else f"chose to {first_words(act_words(act, self.own), 15)}"
         when = "The same day" if _day(done.when) == self.opened else f"On {_day(done.when)}"
-        yield _paragraph(self.reported("we"), f"{when} you {told}{self.quoted(done.body['text'], ' (', ')')}.")
+        yield _paragraph(self.reported("we"), f"{when} you {action}{self.quoted(done.body['text'], ' (', ')')}.")
         yield from self.citation()
         yield _paragraph(self._finding(), self._demand())
 
@@ -307,7 +307,7 @@ class _Request(_Draft):
         """Yield the customer's next steps and the assurances that the policy gives."""
         state = self.case.ledger.state
         later = own_duties(self.case, state._replace(is_open=True, vendor=state.vendor or self.due.kind == REFERRAL))
-        in_force = {(one.clause.modality, one.clause.act) for one in later if one.truth is TRUE}
+        in_force = {(duty.clause.modality, duty.clause.act) for duty in later if duty.truth is TRUE}
         if self.due.kind == REPRODUCTION:
             yield "Please tell us whether it still appears, and send us the logs of that attempt."
         elif self.due.kind == REMOVAL:

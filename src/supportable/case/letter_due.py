@@ -62,8 +62,10 @@ def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> Choice
     """Return the most recent letter that is due, optionally limited to a kind and a component."""
     case = case.about(component)
     every = letters_due(case)
-    due = next((one for one in every if kind in ("", one.kind) and (not component or one.component.id == case.component.id)), None)
-    return Choice(due, tuple(one for one in every if one is not due), () if due else tuple(_not_yet(case, kind)))
+    due = next(
+        (letter for letter in every if kind in ("", letter.kind) and (not component or letter.component.id == case.component.id)), None
+    )
+    return Choice(due, tuple(letter for letter in every if letter is not due), () if due else tuple(_not_yet(case, kind)))
 
 
 def kind_of(act: str) -> str:
@@ -104,7 +106,7 @@ def _state(case: CaseFile) -> State:
 
 def own_duties(case: CaseFile, state: State | None = None) -> list[Standing]:
     """Return the status of the provider's duties."""
-    return [one for one in standings(case.duties, state or _state(case)) if one.clause.party == PROVIDER]
+    return [duty for duty in standings(case.duties, state or _state(case)) if duty.clause.party == PROVIDER]
 
 
 def _is_settled(case: CaseFile, kind: str) -> bool:
@@ -117,9 +119,9 @@ def _is_settled(case: CaseFile, kind: str) -> bool:
 
 def _objections(whole: CaseFile, log: list[Done]) -> Iterator[Due]:
     then: dict[int, list[Objection]] = {}
-    for one in whole.conduct(today=""):
-        if one.objection.party == PROVIDER and one.objection.kind != NOT_MET:
-            then.setdefault(one.number, []).append(one.objection)
+    for objected in whole.conduct(today=""):
+        if objected.objection.party == PROVIDER and objected.objection.kind != NOT_MET:
+            then.setdefault(objected.number, []).append(objected.objection)
     for position, done in enumerate(log):
         if done.number not in then:
             continue
@@ -176,11 +178,11 @@ def _requests(case: CaseFile, log: list[Done]) -> Iterator[Due]:
     for kind, before in undone.items():
         if _is_moot(case, kind):
             continue
-        for one in (state, before):
-            for rule in own_duties(case, one):
+        for moment in (state, before):
+            for rule in own_duties(case, moment):
                 act = rule.clause.act
                 allowed = kind_of(act) == kind and rule.truth is TRUE and is_permission(rule, act)
-                if allowed and (one is state or act in acted) and not objections(case.duties, one, PROVIDER, act, case.component):
+                if allowed and (moment is state or act in acted) and not objections(case.duties, moment, PROVIDER, act, case.component):
                     yield Due(kind=kind, component=case.component, act=act, rule=rule, done=acted.get(act))
 
 
@@ -191,18 +193,18 @@ def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
         return
     if kind in ("", OBJECTION):
         yield "An objection is due once the case records a demand or refusal that the vendor's policy does not allow."
-    for one in (REFERRAL, REMOVAL, REPRODUCTION):
-        if kind not in ("", one):
+    for candidate in (REFERRAL, REMOVAL, REPRODUCTION):
+        if kind not in ("", candidate):
             continue
-        rules = [rule for rule in own_duties(case) if kind_of(rule.clause.act) == one and is_permission(rule, rule.clause.act)]
+        rules = [rule for rule in own_duties(case) if kind_of(rule.clause.act) == candidate and is_permission(rule, rule.clause.act)]
         ways = dict.fromkeys(", and that ".join(_waits_for(rule)) for rule in rules if not rule.ended and rule.truth is not TRUE)
-        if ways and not _is_moot(case, one):
+        if ways and not _is_moot(case, candidate):
             for number, way in enumerate(ways):
-                subject = "It is also" if number else f"A {TITLES[one]} is"
+                subject = "It is also" if number else f"A {TITLES[candidate]} is"
                 yield one_line(case.component.fill(f"{subject} due once it is recorded that {way}."))
         elif kind:
             why = "is no longer needed" if rules else "is not provided for by the policy"
-            yield one_line(case.component.fill(f"A {TITLES[one]} {why}."))
+            yield one_line(case.component.fill(f"A {TITLES[candidate]} {why}."))
 
 
 def _waits_for(rule: Standing) -> list[str]:

@@ -68,7 +68,11 @@ def _mailbox(person: Person, charset: Charset, header: str) -> str:
 
 def plain(choice: Choice, letter: Letter | None) -> dict[str, Any]:
     """Return a letter, the others that are due, and what would make one due, as JSON values."""
-    return {"letter": _letter(letter) if letter else None, "others": [_due(one) for one in choice.others], "not_yet": list(choice.not_yet)}
+    return {
+        "letter": _letter(letter) if letter else None,
+        "others": [_due(letter) for letter in choice.others],
+        "not_yet": list(choice.not_yet),
+    }
 
 
 def _due(due: Due) -> dict[str, Any]:

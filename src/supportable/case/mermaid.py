@@ -45,9 +45,9 @@ class Report:
     def __init__(self, width: int, local: Local) -> None:
         del width, local
 
-    def rehearsal(self, one: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: Rehearsed) -> str:
         """Return the possible outcomes of a case as a state diagram."""
-        return "\n".join(_lines(diagram(one.rehearsal), plain(one.deployment.name), one.verdict.issuer)) + "\n"
+        return "\n".join(_lines(diagram(rehearsed.rehearsal), plain(rehearsed.deployment.name), rehearsed.verdict.issuer)) + "\n"
 
 
 def _lines(shown: Diagram, name: str, issuer: str) -> Iterator[str]:
@@ -61,13 +61,13 @@ def _lines(shown: Diagram, name: str, issuer: str) -> Iterator[str]:
     yield f"    [*] --> {identifier(shown.stages[0])}"
     words = {entry.number: entry for entry in shown.entries}
     for way in shown.ways:
-        said = []
+        labels = []
         for number in way.numbers:
             entry = words[number]
             who = f"{party_name(entry.party, issuer, shown.component)} - " if entry.kind == "act" else ""
             clause = f" ({entry.clause})" if entry.clause else ""
-            said.append(plain(f"{number} {who}{entry.words}{clause}"))
-        yield f"    {identifier(way.origin)} --> {identifier(way.target)} : {' / '.join(said)}"
+            labels.append(plain(f"{number} {who}{entry.words}{clause}"))
+        yield f"    {identifier(way.origin)} --> {identifier(way.target)} : {' / '.join(labels)}"
     for stage in shown.stages:
         if stage in ENDS:
             yield f"    {identifier(stage)} --> [*]"

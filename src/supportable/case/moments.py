@@ -51,11 +51,11 @@ def day_typed(text: str, today: date, *, ahead: bool = True, expected: str = "da
     raise UsageError(f"`{text}` is not a {expected}", None, _HINT)
 
 
-def _by_numbers(text: str, one: int, other: int, year: int) -> str:
-    if one <= 12 and other <= 12 and one != other:
-        both = " or ".join(date(year, month, day).strftime("%Y-%m-%d") for day, month in ((one, other), (other, one)))
+def _by_numbers(text: str, first: int, other: int, year: int) -> str:
+    if first <= 12 and other <= 12 and first != other:
+        both = " or ".join(date(year, month, day).strftime("%Y-%m-%d") for day, month in ((first, other), (other, first)))
         raise UsageError(f"`{text}` is ambiguous", None, f"use {both}")
-    return date(year, other if other <= 12 else one, one if other <= 12 else other).isoformat()
+    return date(year, other if other <= 12 else first, first if other <= 12 else other).isoformat()
 
 
 def moment_typed(text: str, now: datetime) -> str:

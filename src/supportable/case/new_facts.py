@@ -24,10 +24,12 @@ def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
     """Describe the known facts that new evidence changed, so that mistakes in it are noticed."""
     values = list(_changed(old.facts, new.facts, None))
     for listing, found in new.listings.items():
-        before = {item_key(listing, one.name): one.facts for one in old.listing(listing).items}
-        values += [said for one in found.items for said in _changed(before.get(item_key(listing, one.name), {}), one.facts, one.name)]
-    left = {item_key("nodes", one.name) for one in new.listing("nodes").items}
-    gone = [one.name for one in old.listing("nodes").items if item_key("nodes", one.name) not in left]
+        before = {item_key(listing, item.name): item.facts for item in old.listing(listing).items}
+        values += [
+            change for item in found.items for change in _changed(before.get(item_key(listing, item.name), {}), item.facts, item.name)
+        ]
+    left = {item_key("nodes", item.name) for item in new.listing("nodes").items}
+    gone = [item.name for item in old.listing("nodes").items if item_key("nodes", item.name) not in left]
     if gone:
         values.append(f"nodes no longer listed: {', '.join(gone)} (to list only some nodes, use `partial: true` and `items:`)")
     return tuple(values)
@@ -50,7 +52,7 @@ def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
         # A bare release such as `2019` belongs to the product that the case already has.
         tree["workload"].setdefault("product", product)
     for listing in tree.keys() & LISTINGS:
-        items = [{"name": one.name, **tree[listing]} for one in deployment.listing(listing).items]
+        items = [{"name": item.name, **tree[listing]} for item in deployment.listing(listing).items]
         if not items:
             raise UsageError(f"the case has no {listing} to apply this to", None, "list them in a deployment file")
         tree[listing] = {"partial": True, "items": items}
@@ -70,8 +72,13 @@ def component_given(name: str, kind: str = "", maker: str = "") -> Component:
 def listing(deployment: Deployment, components: Sequence[Component]) -> Reading:
     """Return evidence that adds third-party components to those of a deployment."""
     items = [
-        {"name": one.product or one.id, "kind": one.kinds[0], "product": one.product or None, "maker": one.maker or None}
-        for one in components
+        {
+            "name": component.product or component.id,
+            "kind": component.kinds[0],
+            "product": component.product or None,
+            "maker": component.maker or None,
+        }
+        for component in components
     ]
     return _read(deployment, {THIRD_PARTY: {"partial": True, "items": items}})
 
@@ -79,7 +86,7 @@ def listing(deployment: Deployment, components: Sequence[Component]) -> Reading:
 def with_components(reading: Reading, suspects: Sequence[Component | str]) -> Reading:
     """Return evidence with the suspected components that it does not show."""
     there = components_of(reading.deployment)
-    new = [component_given(one) if isinstance(one, str) else one for one in suspects if _among(there, one) is None]
+    new = [component_given(suspect) if isinstance(suspect, str) else suspect for suspect in suspects if _among(there, suspect) is None]
     return reading._replace(deployment=with_reading(reading.deployment, listing(reading.deployment, new))) if new else reading
 
 
@@ -98,7 +105,7 @@ def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Componen
 def _among(components: Sequence[Component], suspect: Component | str) -> Component | None:
     if isinstance(suspect, str):
         return called(components, suspect)
-    return next((one for one in components if (one.id, one.product) == (suspect.id, suspect.product)), None)
+    return next((component for component in components if (component.id, component.product) == (suspect.id, suspect.product)), None)
 
 
 def _read(deployment: Deployment, tree: Mapping[str, Any]) -> Reading:

@@ -53,7 +53,7 @@ def next_step(
     """Return the next step, or `None` if the case is closed. `causes` come from its trials, `others` are other components' ledgers."""
     if not ledger.state.is_open:
         return None
-    now = [one for one in standings(duties, ledger.state) if one.truth is TRUE and (one.clause.when or one.clause.until)]
+    now = [duty for duty in standings(duties, ledger.state) if duty.truth is TRUE and (duty.clause.when or duty.clause.until)]
     step = (
         _awaited(ledger)
         or _ending(ledger, duties, now)
@@ -97,13 +97,17 @@ def _effort(words: str, name: str = "what was tried") -> Step:
 
 def _awaited(ledger: Ledger) -> Step | None:
     """Return the open request or agreed deadline that is due first."""
-    waiting = [Step(one.party, one.words, f"arrived CASE {one.number}", one.when, one.until) for one in ledger.requests if not one.met]
-    waiting += [
-        _act(one.party, one.act, ledger.component)._replace(until=one.until)
-        for one in ledger.deadlines
-        if (one.party, one.act) not in ledger.state.done
+    waiting = [
+        Step(request.party, request.words, f"arrived CASE {request.number}", request.when, request.until)
+        for request in ledger.requests
+        if not request.met
     ]
-    return min(waiting, key=lambda one: one.until or "9999", default=None)
+    waiting += [
+        _act(deadline.party, deadline.act, ledger.component)._replace(until=deadline.until)
+        for deadline in ledger.deadlines
+        if (deadline.party, deadline.act) not in ledger.state.done
+    ]
+    return min(waiting, key=lambda step: step.until or "9999", default=None)
 
 
 def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Standing]) -> Step | None:
@@ -119,8 +123,8 @@ def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Standing]) -> 
 
 def _owed(now: Sequence[Standing]) -> Step | None:
     """Return a duty that would be unmet if the case closed without a solution now. The customer's duties come first."""
-    owed = [one for one in now if one.clause.modality in _OWED and not one.done and one.clause.party in (CUSTOMER, PROVIDER)]
-    first = min(owed, key=lambda one: one.clause.party != CUSTOMER, default=None)
+    owed = [duty for duty in now if duty.clause.modality in _OWED and not duty.done and duty.clause.party in (CUSTOMER, PROVIDER)]
+    first = min(owed, key=lambda duty: duty.clause.party != CUSTOMER, default=None)
     if first is None:
         return None
     step = _act(first.clause.party, first.clause.act, first.component)
@@ -175,7 +179,7 @@ def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence
         return None
     if answer["status"] == NOT_SUPPORTED:
         return Step(CUSTOMER, "change the deployment to a supported configuration and send new evidence", "evidence CASE PATH")
-    is_owed = any((one.clause.party, one.clause.act, one.clause.modality) == (PROVIDER, HELP, "must") for one in now)
+    is_owed = any((duty.clause.party, duty.clause.act, duty.clause.modality) == (PROVIDER, HELP, "must") for duty in now)
     if answer["status"] == OPEN and answer["questions"] and not is_owed and (PROVIDER, HELP) not in state.done:
         asked = answer["questions"][0]
         field = next((FIELDS[name] for name in asked["fields"] if name in FIELDS), None)
@@ -186,7 +190,7 @@ def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence
 
 def _by_trials(ledger: Ledger, causes: Sequence[str]) -> Step | None:
     """Return the step that follows from a cause found by trials, until someone acts on it."""
-    tried = max((one.number for one in ledger.attempts), default=0)
+    tried = max((duty.number for duty in ledger.attempts), default=0)
     if not causes or ledger.state.attribution == "shown" or ledger.state.removal != "none" or ledger.shown.get("attribution", 0) > tried:
         return None
     found = f"the trials point to {causes_words(causes)}"
@@ -205,7 +209,7 @@ def _under_way(ledger: Ledger, duties: Sequence[Duty]) -> Step | None:
         return _effort(f"does the issue still appear without {name}?", f"without {name}")
     if state.attribution in ("suspected", "shown") and not state.basis:
         return _attribution(f"what evidence points to {name}?", state.attribution, "what points to it")
-    depends = any("known-issue" in one.clause.when for one in standings(duties, state) if one.applies is TRUE)
+    depends = any("known-issue" in duty.clause.when for duty in standings(duties, state) if duty.applies is TRUE)
     if depends and "known_issue" not in ledger.shown and state.attribution == "unknown":
         return Step(PROVIDER, "is this a known issue?", "record CASE known-issue no")
     return None
@@ -215,9 +219,9 @@ def _allowed(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
     """Return a request to the customer, or joint work with the other vendor, that the policy now allows."""
     state, component = ledger.state, ledger.component
     if state.attribution == "unrelated":
-        restore = any(one.clause.act == "restore-component" for one in now) and state.removal == "done"
+        restore = any(duty.clause.act == "restore-component" for duty in now) and state.removal == "done"
         return _act(CUSTOMER, "restore-component", component) if restore else _referral(state, now)
-    undone = {(one.clause.party, one.clause.act) for one in now if not one.done and "not" not in one.clause.modality}
+    undone = {(duty.clause.party, duty.clause.act) for duty in now if not duty.done and "not" not in duty.clause.modality}
     is_suspect = state.basis and state.attribution in ("suspected", "shown")
     if is_suspect and (PROVIDER, "request-removal") in undone and state.removal == "none" and state.without == "none":
         return _act(PROVIDER, "request-removal", component)._replace(words=f"removal of {component.name} may be requested now")
@@ -234,9 +238,9 @@ def _allowed(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
 def _referral(state: State, now: Sequence[Standing]) -> Step | None:
     """Return a referral that is in effect. One that is allowed from the start is suggested only once there is a reason for it."""
     has_reason = state.efforts == "failed" or state.reproduction == "not-reproduced" or state.basis
-    for one in now:
-        clause, component = one.clause, one.component
-        if clause.party != PROVIDER or one.done or "not" in clause.modality or not refers_to_vendor(clause.act):
+    for duty in now:
+        clause, component = duty.clause, duty.component
+        if clause.party != PROVIDER or duty.done or "not" in clause.modality or not refers_to_vendor(clause.act):
             continue
         if clause.modality == "may" and not (has_reason or clause.act == CLUSTER_SERVICE.referral):
             continue
@@ -257,7 +261,7 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
         return _effort("the case is back with you: what did you try next, and did it help?")
     if state.efforts == "none":
         return _effort("what has been tried so far, and did it help?")
-    acts = {one.clause.act for one in standings(duties, state) if one.applies is TRUE}
+    acts = {duty.clause.act for duty in standings(duties, state) if duty.applies is TRUE}
     if state.attribution == "unknown" and acts & {
         "request-removal",
         component.referral,
@@ -266,7 +270,7 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
         *REPRODUCTION_REQUESTS,
     }:
         return _attribution("what may be the cause?", "suspected", f"what points to {component.name}")
-    waits = any(one.lacking == (("incompatibility-believed", FALSE),) for one in standings(duties, state) if one.applies is TRUE)
+    waits = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in standings(duties, state) if duty.applies is TRUE)
     if state.attribution == "suspected" and waits:
         return _attribution(f"is {component.name} shown to be the cause?", "shown", "what shows it")
     return _effort("what else has been tried, and did it help?")

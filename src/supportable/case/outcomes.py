@@ -54,10 +54,10 @@ def with_outcome(
     tier = decisive.pack.tier(decisive.clause.caps) if decisive.outcome == "false" and decisive.clause.caps else None
     # A waiver can leave a better level than the clause's own tier.
     means = (tier.means if tier and _STATUS[tier.level] == status else ()) or MEANS[SUPPORTED if is_open else status]
-    denied = {ACTS[one.act].denies for one in means if one.modality == "may" and one.act in ACTS} - {""}
-    kept = tuple(one for one in every if one.clause.party != PROVIDER or one.clause.act not in denied)
-    unsaid = (one for one in means if not any(_says(duty, one, status) for duty in kept))
-    return (*kept, *(Duty(_as_duty(decisive, one), UNKNOWN if is_open else TRUE, component=component) for one in unsaid))
+    denied = {ACTS[meaning.act].denies for meaning in means if meaning.modality == "may" and meaning.act in ACTS} - {""}
+    kept = tuple(duty for duty in every if duty.clause.party != PROVIDER or duty.clause.act not in denied)
+    unsaid = (meaning for meaning in means if not any(_says(duty, meaning, status) for duty in kept))
+    return (*kept, *(Duty(_as_duty(decisive, meaning), UNKNOWN if is_open else TRUE, component=component) for meaning in unsaid))
 
 
 def _says(duty: Duty, means: Meaning, status: str) -> bool:
@@ -73,14 +73,14 @@ def _says(duty: Duty, means: Meaning, status: str) -> bool:
 
 def _decisive(verdict: Verdict, answer: Mapping[str, Any] | None, status: str) -> Finding | None:
     """Return the finding that determines the status: the worst failure, or else a met requirement, preferably about the life cycle."""
-    judged = [one for one in verdict.findings if one.clause.kind == "requirement"]
+    judged = [finding for finding in verdict.findings if finding.clause.kind == "requirement"]
     if status in (SUPPORTED, OPEN):
-        met = [one for one in judged if one.outcome == "true"]
-        return min(met, key=lambda one: "lifecycle" not in one.pack.id, default=None)
-    named = [str(one["clause"]) for one in (answer or {}).get("findings", ())]
-    failed = [one for one in judged if one.outcome == "false" and one.clause.caps]
-    by_answer = next((one for name in named for one in failed if one.clause.id == name), None)
-    return by_answer or min(failed, key=lambda one: one.pack.tier(str(one.clause.caps)).level, default=None)
+        met = [finding for finding in judged if finding.outcome == "true"]
+        return min(met, key=lambda finding: "lifecycle" not in finding.pack.id, default=None)
+    named = [str(finding["clause"]) for finding in (answer or {}).get("findings", ())]
+    failed = [finding for finding in judged if finding.outcome == "false" and finding.clause.caps]
+    by_answer = next((finding for name in named for finding in failed if finding.clause.id == name), None)
+    return by_answer or min(failed, key=lambda finding: finding.pack.tier(str(finding.clause.caps)).level, default=None)
 
 
 def _as_duty(finding: Finding, means: Meaning) -> Clause:
@@ -102,16 +102,16 @@ _GOES_ON = "continues troubleshooting after the removal that it requested (our r
 
 def _unsaid(duties: Sequence[Duty]) -> tuple[Duty, ...]:
     """Return the duties implied by a policy that ends help, or requests a removal, without saying what happens next."""
-    own = [one for one in duties if one.clause.party == PROVIDER and one.applies is not FALSE]
+    own = [duty for duty in duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
     made = []
-    ending = next((one for one in own if one.clause.act == HELP and "incompatibility-believed" in one.clause.until), None)
-    if ending and not any(one.clause.act == one.component.referral and "incompatibility-believed" in one.clause.when for one in own):
+    ending = next((duty for duty in own if duty.clause.act == HELP and "incompatibility-believed" in duty.clause.until), None)
+    if ending and not any(duty.clause.act == duty.component.referral and "incompatibility-believed" in duty.clause.when for duty in own):
         says = (
             "may refer the customer to the component's vendor once its help has ended (our reading: the text does not mention a referral)"
         )
         made.append(_after(ending, "may", ending.component.referral, ("incompatibility-believed",), says))
-    asking = next((one for one in own if one.clause.act == "request-removal"), None)
-    if asking and not any("removal-done" in one.clause.when for one in own):
+    asking = next((duty for duty in own if duty.clause.act == "request-removal"), None)
+    if asking and not any("removal-done" in duty.clause.when for duty in own):
         made.append(_after(asking, "must", HELP, ("removal-done", "issue-related-to-workload"), _GOES_ON))
     return tuple(made)
 

@@ -102,19 +102,19 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
         "referral": {
             "recorded": [
                 {
-                    "event": one.done.number,
-                    "when": one.done.when,
-                    "act": one.done.body["act"],
-                    "text": one.done.body["text"],
-                    "clauses": [clause_of(each.clause) for each in one.clauses],
+                    "event": referral.done.number,
+                    "when": referral.done.when,
+                    "act": referral.done.body["act"],
+                    "text": referral.done.body["text"],
+                    "clauses": [clause_of(duty.clause) for duty in referral.clauses],
                 }
-                for one in packet.referrals
+                for referral in packet.referrals
             ],
-            "possible": [standing_of(one) for one in packet.possible],
+            "possible": [standing_of(duty) for duty in packet.possible],
         },
         "duties": [
-            {"party": one.party, **{place: [standing_of(each) for each in getattr(one, place)] for place in Next._fields[1:]}}
-            for one in _duties(packet)
+            {"party": side.party, **{place: [standing_of(duty) for duty in getattr(side, place)] for place in Next._fields[1:]}}
+            for side in _duties(packet)
         ],
         "events": [
             {
@@ -138,12 +138,12 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
 
 
 def _counted(renamed: Sequence[Renamed]) -> Counter[str]:
-    return Counter(kind for kind, _ in {(one.kind, one.pseudonym) for one in renamed})
+    return Counter(kind for kind, _ in {(name.kind, name.pseudonym) for name in renamed})
 
 
 def _duties(packet: Packet) -> list[Next]:
     case = packet.case
-    return [one for one in next_acts(case.ledger.state, case.duties) if one.party in packet.sides] if case.ledger.state.is_open else []
+    return [side for side in next_acts(case.ledger.state, case.duties) if side.party in packet.sides] if case.ledger.state.is_open else []
 
 
 def _findings(verdict: Verdict) -> list[dict[str, Any]]:
@@ -167,19 +167,19 @@ def _body(event: Event) -> dict[str, Any]:
 def _trial(environment: Any, decision: Any, packet: Packet) -> dict[str, Any]:
     made = decision_of(environment, decision)
     made["environment"] = {name: value for name, value in made["environment"].items() if name not in _NOT_IN_PACKETS}
-    attempts = [one for one in packet.case.ledger.attempts if one.environment == environment.name]
+    attempts = [attempt for attempt in packet.case.ledger.attempts if attempt.environment == environment.name]
     made["attempts"] = [
         {
-            "event": one.number,
-            "when": one.when,
-            "by": one.by,
-            "outcome": one.outcome,
-            "trials": one.trials,
-            "reason": one.reason,
-            "evidence": [{"file": file, "sha256": digest} for file, digest in one.evidence],
-            "components": [{"component": component, "value": value} for component, value in one.components],
+            "event": attempt.number,
+            "when": attempt.when,
+            "by": attempt.by,
+            "outcome": attempt.outcome,
+            "trials": attempt.trials,
+            "reason": attempt.reason,
+            "evidence": [{"file": file, "sha256": digest} for file, digest in attempt.evidence],
+            "components": [{"component": component, "value": value} for component, value in attempt.components],
         }
-        for one in attempts
+        for attempt in attempts
     ]
     found = packet.environments.get(environment.name)
     made["facts"] = _deployment(found.deployment)["facts"] if found is not None else []
@@ -191,8 +191,8 @@ def _rounded(value: Any) -> Any:
     if isinstance(value, float):
         return float(f"{value:.6g}")
     if isinstance(value, dict):
-        return {name: _rounded(one) for name, one in value.items()}
-    return [_rounded(one) for one in value] if isinstance(value, list | tuple) else value
+        return {name: _rounded(inner) for name, inner in value.items()}
+    return [_rounded(inner) for inner in value] if isinstance(value, list | tuple) else value
 
 
 def reads(deployment: Deployment) -> Iterator[Read]:
@@ -208,15 +208,15 @@ def reads(deployment: Deployment) -> Iterator[Read]:
 
 def _deployment(deployment: Deployment) -> dict[str, Any]:
     listings = [
-        {"listing": name, "items": [item.name for item in one.items], "complete": one.complete}
-        for name, one in sorted(deployment.listings.items())
+        {"listing": name, "items": [item.name for item in listing.items], "complete": listing.complete}
+        for name, listing in sorted(deployment.listings.items())
     ]
     return {"name": deployment.name, "listings": listings, "facts": [_fact(read) for read in reads(deployment)]}
 
 
 def _fact(read: Read) -> dict[str, Any]:
     fact = read.fact
-    sources = [{"file": one.file, "line": one.line, "place": one.place} for one in fact.sources]
+    sources = [{"file": source.file, "line": source.line, "place": source.place} for source in fact.sources]
     state = "known" if isinstance(fact, Known) else "unknown" if isinstance(fact, Unknown) else "absent"
     value, reason = getattr(fact, "value", None), getattr(fact, "reason", None)
     return {"field": read.field, "item": read.item, "state": state, "value": value, "reason": reason, "sources": sources}
@@ -233,7 +233,7 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
         *([f"Third party: {described(case.component)}"] if case.component != CLUSTER_SERVICE else []),
         *([kept["overall"]["headline"]] if kept and kept["overall"]["status"] != kept["status"] else []),
         f"Policy: {case.opening['issuer']}, {level}: {kept['headline'] if kept else case.verdict.label}",
-        *(_referred(one) for one in packet.referrals),
+        *(_referred(referral) for referral in packet.referrals),
         "History:",
         *(f"- {utc(event.body['when'])}: {event_words(event)}" for event in events),
         "Facts, trials and duties: packet.html and packet.json.",
@@ -258,9 +258,9 @@ _PRIORITY = {"urgent": "HIGH", "high": "HIGH", "low": "LOW"}
 """Maps case priorities to TSANet Connect. `normal` is omitted, because it is also the default when none was chosen."""
 
 
-def _referred(one: Referral) -> str:
-    reasons = "; ".join(each.clause.says for each in one.clauses if each.truth is TRUE)
-    return f"Referred on {utc(one.done.when)}" + (f": {reasons}" if reasons else "")
+def _referred(referral: Referral) -> str:
+    reasons = "; ".join(duty.clause.says for duty in referral.clauses if duty.truth is TRUE)
+    return f"Referred on {utc(referral.done.when)}" + (f": {reasons}" if reasons else "")
 
 
 def _to_fill(packet: Packet) -> list[str]:
@@ -283,7 +283,7 @@ def cut(text: str, most: int) -> str:
 
 
 def _units(text: str) -> int:
-    return len(text) + sum(one > "\uffff" for one in text)
+    return len(text) + sum(character > "\uffff" for character in text)
 
 
 class _Page(Report):
@@ -305,7 +305,7 @@ class _Page(Report):
             events=events,
             efforts=_efforts(events),
             opinion=outline(judged).opinions[0],
-            nexts=[one._asdict() for one in _duties(packet)],
+            nexts=[side._asdict() for side in _duties(packet)],
             places=PLACES,
             missing=missing_for(case.verdict),
             labels=WANTING,

@@ -35,18 +35,18 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     if case.component.party != recipient:
         case = next((case.about(component) for component in case.components if component.party == recipient), case)
     rules = _rules(case, policy)
-    others = {one.name: kept_deployment(store, one.digest) for one in case.ledger.environments.values()}
+    others = {environment.name: kept_deployment(store, environment.digest) for environment in case.ledger.environments.values()}
     texts = [text for event in case.log for text in texts_of(event.body)]
     # Free text may still name machines that later evidence has replaced.
     judged = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
     every = (case.deployment, *others.values(), *(kept_deployment(store, digest) for digest in judged if len(judged) > 1))
     redaction = Redaction(() if keep_names else names_of(every, texts, recipient, rules), rules)
-    kept = fields_kept(rules, [name for one in case.ledger.attempts for pair in one.components for name in pair]) | topics_of(
+    kept = fields_kept(rules, [name for attempt in case.ledger.attempts for pair in attempt.components for name in pair]) | topics_of(
         case.deployment
     )
     sides = frozenset(("support-provider", "customer", recipient))
     redacted = _same_verdict(case, redaction, kept, sides, policy)
-    acts = frozenset((*ACTS, *(one.clause.act for one in case.duties)))
+    acts = frozenset((*ACTS, *(duty.clause.act for duty in case.duties)))
     log = tuple(redact_event(_only_about(event, case.component), redaction, acts) for event in case.log)
     component = next((found for found in components_in(entries_of(log)) if found.id == case.component.id), case.component)
     verdict = _judged(redacted, policy)
@@ -72,7 +72,8 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
         referrals=tuple(_referrals(after, recipient)),
         possible=_possible(after.duties, after, recipient),
         environments={
-            redaction.different("environment", name): redact_deployment(one, redaction, kept, sides) for name, one in others.items()
+            redaction.different("environment", name): redact_deployment(deployment, redaction, kept, sides)
+            for name, deployment in others.items()
         },
     )
     # Imported late, because only building a packet needs the page templates.
@@ -86,8 +87,10 @@ _HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 def _rules(case: CaseFile, policy: Policy) -> Rules:
     """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
-    own = [(clause, one.pack.matrices) for one in for_topics(policy.compiled, case.deployment) for clause in one.pack.clauses]
-    makers = [one.pack for one in policy.others if one.pack.issuer == case.component.issuer]
+    own = [
+        (clause, compiled.pack.matrices) for compiled in for_topics(policy.compiled, case.deployment) for clause in compiled.pack.clauses
+    ]
+    makers = [compiled.pack for compiled in policy.others if compiled.pack.issuer == case.component.issuer]
     return [*own, *((clause, pack.matrices) for pack in makers for clause in pack.clauses if clause.party == case.component.party)]
 
 
@@ -104,15 +107,15 @@ def _is_about(event: Event, component: Component, recipient: str) -> bool:
     return recipient == "customer" or is_about(event.kind, event.body, component)
 
 
-def same_findings(one: Verdict, other: Verdict) -> bool:
+def same_findings(first: Verdict, other: Verdict) -> bool:
     """Whether two verdicts have the same level, bounds and label, and the same outcome for every clause."""
-    ends = [(each.level, each.worst, each.best, each.label, each.applies) for each in (one, other)]
-    codes = [[(finding.clause.id, finding.code) for finding in each.findings] for each in (one, other)]
+    ends = [(verdict.level, verdict.worst, verdict.best, verdict.label, verdict.applies) for verdict in (first, other)]
+    codes = [[(finding.clause.id, finding.code) for finding in verdict.findings] for verdict in (first, other)]
     return ends[0] == ends[1] and codes[0] == codes[1]
 
 
 def _judged(redacted: Redacted, policy: Policy) -> Verdict:
-    return next(one for one in judge_deployment(redacted.deployment, policy.compiled) if one.issuer == policy.issuer)
+    return next(verdict for verdict in judge_deployment(redacted.deployment, policy.compiled) if verdict.issuer == policy.issuer)
 
 
 def _unworded(duties: Sequence[Duty]) -> list[Duty]:
@@ -150,22 +153,22 @@ def refers(act: str, recipient: str) -> bool:
 def _referrals(case: CaseFile, recipient: str) -> list[Referral]:
     done = happened(case.log)
     found = []
-    for number, one in enumerate(done):
-        if one.kind == "acted" and refers(one.body["act"], recipient) and _is_about(case.log[one.number - 1], case.component, ""):
+    for number, entry in enumerate(done):
+        if entry.kind == "acted" and refers(entry.body["act"], recipient) and _is_about(case.log[entry.number - 1], case.component, ""):
             before = ledger_of((case.log[0], *(case.log[other.number - 1] for other in done[:number])), case.component).state
             own = [
-                each
-                for each in standings(case.duties, before)
-                if (each.clause.party, each.clause.act) == (one.body["party"], one.body["act"])
+                duty
+                for duty in standings(case.duties, before)
+                if (duty.clause.party, duty.clause.act) == (entry.body["party"], entry.body["act"])
             ]
-            held = [each for each in own if each.truth.name == "TRUE"]
-            found.append(Referral(one, tuple(held or [each for each in own if each.truth.name != "FALSE"] or own)))
+            held = [duty for duty in own if duty.truth.name == "TRUE"]
+            found.append(Referral(entry, tuple(held or [duty for duty in own if duty.truth.name != "FALSE"] or own)))
     return found
 
 
 def _possible(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[Standing, ...]:
     return tuple(
-        one for one in standings(duties, case.ledger.state) if refers(one.clause.act, recipient) and "not" not in one.clause.modality
+        duty for duty in standings(duties, case.ledger.state) if refers(duty.clause.act, recipient) and "not" not in duty.clause.modality
     )
 
 
@@ -173,7 +176,7 @@ def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> Non
     """Write the packet and the optional pseudonym mapping: both files or neither."""
     files = [(output, archive(made.members))]
     if mapping is not None:
-        names = [one._asdict() for one in made.renamed]
+        names = [name._asdict() for name in made.renamed]
         document = {"schema": "supportable/packet-names/1", "case": made.kept_as, "case_in_packet": made.case.id, "names": names}
         files.append((mapping, (json.dumps(document, indent=2, ensure_ascii=False) + "\n").encode()))
     save_files(files, replace)
@@ -183,7 +186,7 @@ def describe(made: Packet, output: str, form: str) -> str:
     """Summarise for the sender what a packet omits and replaces."""
     from supportable.case import packet_files
 
-    return packet_files.describe(made, output, Counter(kind for kind, _ in {(one.kind, one.pseudonym) for one in made.renamed}), form)
+    return packet_files.describe(made, output, Counter(kind for kind, _ in {(name.kind, name.pseudonym) for name in made.renamed}), form)
 
 
 __all__ = ["RECIPIENTS", "check_places"]

@@ -87,7 +87,7 @@ def names_of(deployments: Sequence[Deployment], texts: Iterable[str], recipient:
     literals = literals_of(rules)
     every = list(texts)
     found: dict[str, tuple[str, str, str]] = {}
-    for kind, name, group in chain.from_iterable(_named(one, recipient) for one in deployments):
+    for kind, name, group in chain.from_iterable(_named(deployment, recipient) for deployment in deployments):
         field = next((field for field, of_kind in NAMING.items() if of_kind == kind), "")
         if name.strip() and name not in literals.get(field, ()):
             found.setdefault(name.casefold(), (kind, name, group))
@@ -135,7 +135,7 @@ def _named(deployment: Deployment, recipient: str) -> Iterator[tuple[str, str, s
     yield "deployment", deployment.name, deployment.name.casefold()
     yield "deployment", slug, deployment.name.casefold()
     nodes = [item.name for item in deployment.listing("nodes").items]
-    nodes += [one.item for one in deployment.unattributed if one.item and one.field.partition(".")[0] == "nodes"]
+    nodes += [fact.item for fact in deployment.unattributed if fact.item and fact.field.partition(".")[0] == "nodes"]
     for name in nodes:
         host = host_of(name)
         yield "node", host, host.casefold()
@@ -146,9 +146,9 @@ def _named(deployment: Deployment, recipient: str) -> Iterator[tuple[str, str, s
     for field, fact in facts:
         for name in _values_told(fact) if field in NAMING else ():
             yield NAMING[field], name, name.casefold()
-    for one in deployment.unattributed:
-        if one.field in NAMING and isinstance(one.value, str):
-            yield NAMING[one.field], one.value, one.value.casefold()
+    for loose in deployment.unattributed:
+        if loose.field in NAMING and isinstance(loose.value, str):
+            yield NAMING[loose.field], loose.value, loose.value.casefold()
     for item in deployment.listing("contracts").items:
         if getattr(item.fact("contracts.party"), "value", None) != recipient:
             yield "contract", item.name, item.name.casefold()
@@ -195,9 +195,9 @@ def literals_of(rules: Rules) -> dict[str, frozenset[Value | _Absent]]:
     for clause, matrices in rules:
         conditions = [part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole)]
         cells = [cell for matrix in matrices for row in matrix.rows for cell in row.cells]
-        for one in (*conditions, *cells):
-            if isinstance(one, Is):
-                found.setdefault(one.field, set()).update(one.values)
+        for test in (*conditions, *cells):
+            if isinstance(test, Is):
+                found.setdefault(test.field, set()).update(test.values)
     return {field: frozenset(values) for field, values in found.items()}
 
 
@@ -206,7 +206,7 @@ def fields_kept(rules: Rules, components: Iterable[str]) -> frozenset[str]:
     read = {name for clause, matrices in rules for name in fields_read(clause, matrices)}
     wanted = set(components)
     return frozenset(
-        read | {name for name in in_order({*FIELDS, *wanted}) if name in wanted or any(name.startswith(f"{one}.") for one in wanted)}
+        read | {name for name in in_order({*FIELDS, *wanted}) if name in wanted or any(name.startswith(f"{prefix}.") for prefix in wanted)}
     )
 
 
@@ -216,10 +216,10 @@ class Redaction:
     def __init__(self, renamed: Sequence[Renamed], rules: Rules) -> None:
         self.renamed = tuple(renamed)
         self._literals = literals_of(rules)
-        self._exact = {(one.kind, one.name.casefold()): one.pseudonym for one in self.renamed}
-        longest = sorted((one for one in self.renamed if _told(one.name)), key=lambda one: (-len(one.name), one.name))
-        self._pseudonyms = [one.pseudonym for one in longest]
-        self._pattern = _whole_words([one.name for one in longest])
+        self._exact = {(name.kind, name.name.casefold()): name.pseudonym for name in self.renamed}
+        longest = sorted((name for name in self.renamed if _told(name.name)), key=lambda name: (-len(name.name), name.name))
+        self._pseudonyms = [name.pseudonym for name in longest]
+        self._pattern = _whole_words([name.name for name in longest])
         self._texts: dict[str, str] = {}
         self._made: dict[str, dict[str, str]] = {}
         self._taken: dict[str, set[str]] = {}
@@ -247,7 +247,7 @@ class Redaction:
         """Return the redacted text, with a numeric suffix if another original of this kind has the same replacement."""
         made = self._made.setdefault(kind, {})
         if original not in made:
-            taken = self._taken.setdefault(kind, {str(one) for one in self._literals.get(kind, ())})
+            taken = self._taken.setdefault(kind, {str(literal) for literal in self._literals.get(kind, ())})
             first = self.text(original) if replaced is None else replaced
             tried, number = first, 2
             while tried in taken:
@@ -283,7 +283,7 @@ def redact_deployment(
 
     With `parties`, contracts with other parties are omitted too, and the list of contracts is marked incomplete.
     """
-    left_out: Counter[str] = Counter(one.field for one in deployment.unattributed)
+    left_out: Counter[str] = Counter(fact.field for fact in deployment.unattributed)
     left_out.update(name for name in deployment.facts if name not in kept)
     listings = {}
     for name, listing in deployment.listings.items():
@@ -334,7 +334,7 @@ def redact_event(event: Event, redaction: Redaction, acts: frozenset[str]) -> Ev
 
 def _plain(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) -> Any:
     if name == "components":
-        return [[redaction.text(one), redaction.value(one, other) if one in FIELDS else redaction.text(other)] for one, other in value]
+        return [[redaction.text(part), redaction.value(part, other) if part in FIELDS else redaction.text(other)] for part, other in value]
     if name == "environment":
         named = {"name": redaction.different("environment", value["name"]), "deployment": redaction.text(value["deployment"])}
         return {**value, **named}
@@ -345,9 +345,9 @@ def _plain(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) ->
     if name in _WORDS_OF_A_LOG and not (name == "act" and value not in acts):
         return value
     if isinstance(value, Mapping):
-        return {key: _plain(key, one, redaction, acts) for key, one in value.items()}
+        return {key: _plain(key, inner, redaction, acts) for key, inner in value.items()}
     if isinstance(value, list | tuple):
-        return [_plain(name, one, redaction, acts) for one in value]
+        return [_plain(name, inner, redaction, acts) for inner in value]
     return redaction.text(value) if isinstance(value, str) else value
 
 
@@ -356,8 +356,8 @@ def texts_of(value: Any) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping):
-        for one in value.values():
-            yield from texts_of(one)
+        for inner in value.values():
+            yield from texts_of(inner)
     elif isinstance(value, list | tuple):
-        for one in value:
-            yield from texts_of(one)
+        for inner in value:
+            yield from texts_of(inner)

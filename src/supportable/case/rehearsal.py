@@ -68,7 +68,7 @@ def explore(duties: Sequence[Duty], start: State | None = None) -> Exploration:
     """Return every state reachable from `start`, by default a new case whose issue is related to the application."""
     first = start or State(related="yes")
     component = _component_of(duties)
-    duties = [one for one in duties if one.applies is not FALSE]
+    duties = [duty for duty in duties if duty.applies is not FALSE]
     steps: dict[State, tuple[Transition, ...]] = {}
     before: dict[State, tuple[State, Move]] = {}
     waiting = deque([first])
@@ -100,15 +100,15 @@ def moves(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
 
 def _acts(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     component = _component_of(duties)
-    for one in standings(duties, state):
-        clause = one.clause
+    for duty in standings(duties, state):
+        clause = duty.clause
         # Ongoing actions do not change the state.
-        if one.truth is TRUE and clause.modality in _DOABLE and (clause.when or clause.until) and clause.act not in ONGOING:
+        if duty.truth is TRUE and clause.modality in _DOABLE and (clause.when or clause.until) and clause.act not in ONGOING:
             yield from _act(state, clause.party, clause.act, clause, component)
     for act in (act_for("remove-component", component), "decline-removal"):
         if state.removal in ("suggested", "requested"):
             yield from _act(state, "customer", act, None, component)
-    if any("information-requested" in one.clause.when for one in standings(duties, state)):
+    if any("information-requested" in duty.clause.when for duty in standings(duties, state)):
         yield from _act(state, "customer", "ask-for-information", None, component)
 
 
@@ -142,7 +142,7 @@ def _findings(state: State, component: Component) -> Iterator[Transition]:
 
 def _asked_about(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     """Yield the findings that only some policies depend on. For other policies they would only multiply the states."""
-    conditions = {name for one in duties for name in (*one.clause.when, *one.clause.until)}
+    conditions = {name for duty in duties for name in (*duty.clause.when, *duty.clause.until)}
     if "known-issue" in conditions and not state.known_issue:
         move = Move(kind="known-issue", party="support-provider", what="yes", words="the issue is recognised as a known issue")
         yield Transition(move, state._replace(known_issue=True))
@@ -183,7 +183,7 @@ def _ends(state: State) -> Iterator[Transition]:
 
 def can_go_on(state: State, duties: Sequence[Duty]) -> bool:
     """Whether an open case can advance other than by the customer withdrawing it."""
-    ongoing = (one for one in standings(duties, state) if one.truth is TRUE and one.clause.act in ONGOING)
+    ongoing = (duty for duty in standings(duties, state) if duty.truth is TRUE and duty.clause.act in ONGOING)
     return any(True for _ in ongoing) or any(step.after.end != "withdrawn" for step in moves(state, duties))
 
 
@@ -267,7 +267,7 @@ class Rehearsal(NamedTuple):
 def rehearse(duties: Sequence[Duty]) -> Rehearsal:
     """Explore a case with these duties and summarise the results."""
     found = explore(duties)
-    burdens = [act for act, one in ACTS.items() if one.burdens and not one.denies]
+    burdens = [act for act, spec in ACTS.items() if spec.burdens and not spec.denies]
     ends: dict[str, State] = {}
     for state in found.steps:
         if not state.is_open:
@@ -286,7 +286,9 @@ def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[Worst | None, Wo
         dutiful = not left_undone(state, duties)
         if dutiful not in worst or end_rank(state) > end_rank(worst[dutiful]):
             worst[dutiful] = state
-    made = {one: Worst(end_of(state, found.component), found.course(state), left_undone(state, duties)) for one, state in worst.items()}
+    made = {
+        dutiful: Worst(end_of(state, found.component), found.course(state), left_undone(state, duties)) for dutiful, state in worst.items()
+    }
     return made.get(True), made.get(False)
 
 
@@ -295,11 +297,11 @@ def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
     own = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in _OWED)
     # A closed case has no duties, so evaluate them as if it were still open.
     now = standings((duty for duty in own if duty.clause.when or duty.clause.until), state._replace(is_open=True))
-    return tuple(one.clause for one in now if one.truth is TRUE and not one.done)
+    return tuple(duty.clause for duty in now if duty.truth is TRUE and not duty.done)
 
 
 def _named(duties: Sequence[Duty], act: str) -> bool:
-    return any(one.clause.act == act for one in duties if one.applies is not FALSE)
+    return any(duty.clause.act == act for duty in duties if duty.applies is not FALSE)
 
 
 def _asked(found: Exploration, duties: Sequence[Duty], act: str) -> Asked:
@@ -307,7 +309,7 @@ def _asked(found: Exploration, duties: Sequence[Duty], act: str) -> Asked:
         for move, after in steps:
             if move.kind == "act" and move.what == act:
                 return Asked(act, (*found.course(state), Transition(move, after)), move.clause)
-    return Asked(act, None, next((one.clause for one in duties if one.clause.act == act), None))
+    return Asked(act, None, next((duty.clause for duty in duties if duty.clause.act == act), None))
 
 
 def support_gaps(found: Exploration, duties: Sequence[Duty]) -> tuple[Gap, ...]:
@@ -326,11 +328,11 @@ def _untended(found: Exploration, duties: Sequence[Duty], states: Sequence[State
     for state in states:
         now = standings(duties, state)
         # Help after a removal is about another deployment.
-        helping = (one.clause for one in now if one.clause.act == _TROUBLESHOOT and one.clause.modality in _OWED)
-        help_clauses = tuple(one for one in helping if "removal-done" not in one.when)
-        if any(one.truth is TRUE and one.clause in help_clauses for one in now):
+        helping = (duty.clause for duty in now if duty.clause.act == _TROUBLESHOOT and duty.clause.modality in _OWED)
+        help_clauses = tuple(clause for clause in helping if "removal-done" not in clause.when)
+        if any(duty.truth is TRUE and duty.clause in help_clauses for duty in now):
             continue
-        doable = (one.clause for one in now if one.truth is TRUE and one.clause.modality in _DOABLE)
+        doable = (duty.clause for duty in now if duty.truth is TRUE and duty.clause.modality in _DOABLE)
         pointing = tuple(clause for clause in doable if clause.act in _POINTING or refers_to_vendor(clause.act))
         why = "no policy requires any party to troubleshoot the issue" + (" any longer" if found.course(state) else "")
         if not help_clauses and pointing:
@@ -343,8 +345,8 @@ def _untended(found: Exploration, duties: Sequence[Duty], states: Sequence[State
 
 def _no_liaison(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
     for state in states:
-        own = [one for one in standings(duties, state) if one.truth is TRUE and one.clause.act == "act-as-primary-liaison"]
-        refusing = tuple(one.clause for one in own if one.clause.modality in ("must-not", "should-not"))
+        own = [duty for duty in standings(duties, state) if duty.truth is TRUE and duty.clause.act == "act-as-primary-liaison"]
+        refusing = tuple(duty.clause for duty in own if duty.clause.modality in ("must-not", "should-not"))
         if refusing and len(refusing) == len(own):
             why = "another vendor is involved, and no policy makes any party the primary liaison"
             return Gap(kind="no primary liaison", why=why, course=found.course(state), clauses=refusing)
@@ -352,8 +354,8 @@ def _no_liaison(found: Exploration, duties: Sequence[Duty], states: Sequence[Sta
 
 
 def _referrals(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Iterator[Gap]:
-    speaking = {one.clause.party for one in duties if one.applies is not FALSE}
-    sent = {act: tuple(one.clause for one in duties if one.clause.act == act and one.applies is not FALSE) for act in ACTS}
+    speaking = {duty.clause.party for duty in duties if duty.applies is not FALSE}
+    sent = {act: tuple(duty.clause for duty in duties if duty.clause.act == act and duty.applies is not FALSE) for act in ACTS}
     to_vendor, back = found.component.referral, "refer-to-support-provider"
     referred = next((state for state in states if _has_done(state, to_vendor)), None)
     if referred is not None and found.component.party not in speaking:

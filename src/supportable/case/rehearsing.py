@@ -56,14 +56,18 @@ def rehearse_evidence(
     components = components_of(deployment, policy.issuer) or (CLUSTER_SERVICE,)
     about = (called(components, suspect_ids(deployment, policy.issuer, [component])[0]) if component else None) or components[0]
     duties = duties_of(verdict, deployment, policy._replace(others=()), answer, about)
-    foreign = tuple(one for one in compiled if one.pack.issuer != verdict.issuer)
+    foreign = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != verdict.issuer)
     others = judge_deployment(deployment, foreign)
     for other in others:
         # From another vendor's packs, use only the duties of vendors. Its own customers and support are not parties to this case.
         texts = duties_of(
-            other, deployment, Policy(other.issuer, tuple(one for one in foreign if one.pack.issuer == other.issuer)), None, about
+            other,
+            deployment,
+            Policy(other.issuer, tuple(compiled_pack for compiled_pack in foreign if compiled_pack.pack.issuer == other.issuer)),
+            None,
+            about,
         )
-        duties = (*duties, *(one for one in texts if one.clause.party in VENDORS))
+        duties = (*duties, *(duty for duty in texts if duty.clause.party in VENDORS))
     return Rehearsed(
         deployment=deployment,
         verdict=verdict,
@@ -73,7 +77,7 @@ def rehearse_evidence(
         known=question.known,
         others=others,
         answer=answer,
-        other_components=tuple(one for one in components if one != about),
+        other_components=tuple(component for component in components if component != about),
     )
 
 
@@ -89,6 +93,6 @@ def rehearse_case(case: CaseFile) -> Rehearsed:
         known=opening["known"],
         others=judge_deployment(case.deployment, case.policy.others) if case.policy is not None else (),
         answer=case.answer,
-        other_components=tuple(one for one in case.components if one.id != case.component.id),
+        other_components=tuple(component for component in case.components if component.id != case.component.id),
         stage=stage_of(case.ledger.state),
     )

@@ -64,7 +64,7 @@ def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relat
     # Every cluster has hardware, even if the evidence does not mention it.
     wanted = {*vendors_in(deployment), *contracts, "hardware-vendor"}
     vendors = tuple(_relationship(party, contracts.get(party), complete, as_of) for party in VENDORS if party in wanted)
-    return Relationships(vendors, tuple(one for one in verdict.findings if _recommends_contracts(one)))
+    return Relationships(vendors, tuple(finding for finding in verdict.findings if _recommends_contracts(finding)))
 
 
 def _relationship(party: str, ends: list[str] | None, complete: bool, as_of: str) -> Relationship:
@@ -81,8 +81,10 @@ def _relationship(party: str, ends: list[str] | None, complete: bool, as_of: str
     return Relationship(party=party, state="known", until="", words="a contract exists; its end date is unknown")
 
 
-def _recommends_contracts(one: Finding) -> bool:
-    return one.clause.kind == "recommendation" and any(read.field.startswith("contracts") for read in (*one.facts, *one.missing))
+def _recommends_contracts(finding: Finding) -> bool:
+    return finding.clause.kind == "recommendation" and any(
+        read.field.startswith("contracts") for read in (*finding.facts, *finding.missing)
+    )
 
 
 FOLLOWED = {

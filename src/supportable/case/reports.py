@@ -40,13 +40,13 @@ class CaseReport(Protocol):
     def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
         """The compliance problems."""
 
-    def rehearsal(self, one: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: Rehearsed) -> str:
         """The possible outcomes of a case."""
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
         """The trial results."""
 
-    def plan(self, one: Plan) -> str:
+    def plan(self, plan: Plan) -> str:
         """How many trials a goal needs."""
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:

@@ -40,13 +40,15 @@ def run_lab(path: Path, folder: Path, on_progress: Progressing, now: Callable[[]
     lab = _seeded(read_lab(path), seed)
     trials = perform(lab, folder, _until_decided(lab.goal), on_progress, now)
     environments = []
-    for one in lab.environments:
-        judgement = checking.check([one.deployment], as_of=today, known=today, cache=cache)
+    for environment in lab.environments:
+        judgement = checking.check([environment.deployment], as_of=today, known=today, cache=cache)
         levels = [verdict.level for verdict in judgement.verdicts if verdict.applies]
         known = [level for level in levels if level is not None]
         level = min(known).word if levels and len(known) == len(levels) else ""
         level = level or (evidence.LEVELS.get(judgement.answer.status, "") if judgement.answer is not None else "")
-        environments.append(Environment(name=one.name, role=one.role, deployment=judgement.deployment.name, digest="", level=level))
+        environments.append(
+            Environment(name=environment.name, role=environment.role, deployment=judgement.deployment.name, digest="", level=level)
+        )
     return _run(lab, tuple(environments), trials, 0)
 
 
@@ -73,11 +75,14 @@ def run_lab_for_case(
     if goal != was:
         details = {part: getattr(goal, part) for part in Goal._fields}
         case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=details), now(), None, beside)
-    judged = {one.name: evidence.judge_environment(case, store, [one.deployment], one.name, one.role, cache) for one in lab.environments}
+    judged = {
+        environment.name: evidence.judge_environment(case, store, [environment.deployment], environment.name, environment.role, cache)
+        for environment in lab.environments
+    }
     trials = perform(lab, folder, _until_decided(goal), on_progress, now)
-    held = {(one.environment, one.when, one.outcome) for one in case.ledger.attempts}
-    new = [one for one in trials if (one.environment, one.at, one.outcome) not in held]
-    commands = [_command(one, judged[one.environment][0], by) for one in new]
+    held = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
+    new = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in held]
+    commands = [_command(trial, judged[trial.environment][0], by) for trial in new]
     contents = {digest: data for _, kept in judged.values() for digest, data in kept.items()}
     if commands:
         case = casework.add_all(store, case, commands, now(), contents, beside)
@@ -85,7 +90,7 @@ def run_lab_for_case(
 
 
 def _command(trial: Trial, environment: Environment, by: str) -> Try:
-    evidence = tuple((one.file, one.sha256) for one in trial.evidence)
+    evidence = tuple((file.file, file.sha256) for file in trial.evidence)
     return Try(
         environment=environment,
         outcome=trial.outcome,
@@ -108,7 +113,10 @@ def _until_decided(goal: Goal) -> Callable[[str, tuple[str, ...]], bool]:
 
 
 def _run(lab: Lab, environments: tuple[Environment, ...], trials: Sequence[Trial], recorded: int) -> Run:
-    decided = tuple((one, decide((trial.outcome for trial in trials if trial.environment == one.name), lab.goal)) for one in environments)
+    decided = tuple(
+        (environment, decide((trial.outcome for trial in trials if trial.environment == environment.name), lab.goal))
+        for environment in environments
+    )
     return Run(lab, decided, recorded)
 
 

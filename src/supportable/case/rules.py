@@ -173,8 +173,8 @@ def standing(duty: Duty, state: State) -> Standing:
     applies = all_of((duty.applies, duty.when_removed)) if removed else duty.applies
     when = [(name, CONDITION_OF[name].truth(state)) for name in clause.when]
     until = any_of(CONDITION_OF[name].truth(state) for name in clause.until)
-    truth = all_of([applies, *(one for _, one in when), negate(until)])
-    lacking = tuple((name, one) for name, one in when if one is not TRUE)
+    truth = all_of([applies, *(value for _, value in when), negate(until)])
+    lacking = tuple((name, value) for name, value in when if value is not TRUE)
     done = (clause.party, clause.act) in state.done
     return Standing(
         clause, applies, truth, ended=until is TRUE, done=done, lacking=lacking, component=duty.component, replaced=duty.replaced
@@ -183,7 +183,9 @@ def standing(duty: Duty, state: State) -> Standing:
 
 def standings(duties: Iterable[Duty], state: State) -> tuple[Standing, ...]:
     """Evaluate each duty that may apply."""
-    return tuple(one for one in (standing(duty, state) for duty in duties if duty.applies is not FALSE) if one.applies is not FALSE)
+    return tuple(
+        status for status in (standing(duty, state) for duty in duties if duty.applies is not FALSE) if status.applies is not FALSE
+    )
 
 
 AGAINST, NOT_SHOWN, NOT_PROVIDED, NOT_MET = "against the policy", "not shown to be allowed", "not provided for", "not met"
@@ -206,12 +208,12 @@ class Objection(NamedTuple):
 
 def objections(duties: Iterable[Duty], state: State, party: str, act: str, component: Component = CLUSTER_SERVICE) -> tuple[Objection, ...]:
     """Return the objections to `party` taking `act`. `state` is the state before the action."""
-    own = [one for one in standings(duties, state) if one.clause.party == party]
+    own = [duty for duty in standings(duties, state) if duty.clause.party == party]
     known = ACTS.get(act)
     found = [
-        Objection(kind=AGAINST if one.truth is TRUE else NOT_SHOWN, party=party, act=act, clause=one.clause, why=_forbidden(one))
-        for one in own
-        if one.clause.act == act and one.clause.modality in ("must-not", "should-not") and one.truth is not FALSE
+        Objection(kind=AGAINST if duty.truth is TRUE else NOT_SHOWN, party=party, act=act, clause=duty.clause, why=_forbidden(duty))
+        for duty in own
+        if duty.clause.act == act and duty.clause.modality in ("must-not", "should-not") and duty.truth is not FALSE
     ]
     if known is not None and known.denies:
         found += _denied(own, party, act, known.denies)
@@ -220,57 +222,57 @@ def objections(duties: Iterable[Duty], state: State, party: str, act: str, compo
     return tuple(objection._replace(component=component) for objection in found)
 
 
-def _forbidden(one: Standing) -> str:
-    verb = "must" if one.clause.modality == "must-not" else "should"
-    rule = f"the {one.clause.party.replace('-', ' ')} {verb} not {act_words(one.clause.act, one.component)}"
-    return rule if one.truth is TRUE else f"{rule}, if the rule applies: {_lacks(one)}"
+def _forbidden(duty: Standing) -> str:
+    verb = "must" if duty.clause.modality == "must-not" else "should"
+    rule = f"the {duty.clause.party.replace('-', ' ')} {verb} not {act_words(duty.clause.act, duty.component)}"
+    return rule if duty.truth is TRUE else f"{rule}, if the rule applies: {_lacks(duty)}"
 
 
 def _denied(own: list[Standing], party: str, act: str, denied: str) -> list[Objection]:
-    owed = [one for one in own if one.clause.act == denied and one.clause.modality in ("must", "should", "will-try")]
-    owed = [one for one in owed if one.truth is TRUE] or owed
+    owed = [duty for duty in own if duty.clause.act == denied and duty.clause.modality in ("must", "should", "will-try")]
+    owed = [duty for duty in owed if duty.truth is TRUE] or owed
     return [
         Objection(
-            kind=AGAINST if one.truth is TRUE else NOT_SHOWN,
+            kind=AGAINST if duty.truth is TRUE else NOT_SHOWN,
             party=party,
             act=act,
-            clause=one.clause,
-            why=f"the {party.replace('-', ' ')} {one.clause.says}"
-            + ("" if one.truth is TRUE else f"; the rule is not known to be in effect: {_lacks(one)}"),
+            clause=duty.clause,
+            why=f"the {party.replace('-', ' ')} {duty.clause.says}"
+            + ("" if duty.truth is TRUE else f"; the rule is not known to be in effect: {_lacks(duty)}"),
         )
-        for one in owed
-        if one.truth is not FALSE
+        for duty in owed
+        if duty.truth is not FALSE
     ]
 
 
 def _unpermitted(own: list[Standing], state: State, party: str, act: str, known: Act, component: Component) -> list[Objection]:
-    permits = [one for one in own if one.clause.act in (act, *known.within) and one.clause.modality not in ("must-not", "should-not")]
-    if any_of(one.truth for one in permits) is TRUE:
+    permits = [duty for duty in own if duty.clause.act in (act, *known.within) and duty.clause.modality not in ("must-not", "should-not")]
+    if any_of(permit.truth for permit in permits) is TRUE:
         return []
     if permits:
         return [
-            Objection(kind=AGAINST if one.truth is FALSE else NOT_SHOWN, party=party, act=act, clause=one.clause, why=_lacks(one))
-            for one in permits
+            Objection(kind=AGAINST if permit.truth is FALSE else NOT_SHOWN, party=party, act=act, clause=permit.clause, why=_lacks(permit))
+            for permit in permits
         ]
     # No help was promised for an issue unrelated to the application, so there is no alternative to offer.
-    offered = [one for one in own if one.clause.act in known.instead and state.related != "no"]
-    offered = [one for one in offered if one.truth is TRUE] or offered
+    offered = [duty for duty in own if duty.clause.act in known.instead and state.related != "no"]
+    offered = [duty for duty in offered if duty.truth is TRUE] or offered
     if offered and not any((party, other) in state.done for other in known.instead):
         return [
-            Objection(NOT_PROVIDED, party, act, one.clause, f"the policy's alternative is to {act_words(one.clause.act, component)}")
-            for one in offered
+            Objection(NOT_PROVIDED, party, act, duty.clause, f"the policy's alternative is to {act_words(duty.clause.act, component)}")
+            for duty in offered
         ]
     if offered or known.denies:
         return []
     return [Objection(NOT_PROVIDED, party, act, None, f"no rule allows the {party.replace('-', ' ')} to {act_words(act, component)}")]
 
 
-def _lacks(one: Standing) -> str:
+def _lacks(duty: Standing) -> str:
     """Explain why a clause is not in effect."""
-    if one.ended:
+    if duty.ended:
         return "the rule no longer applies at this stage"
-    parts = [f"according to the record, it is not true that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is FALSE]
-    parts += [f"the record does not show that {CASE_CONDITIONS[name]}" for name, truth in one.lacking if truth is UNKNOWN]
-    if one.applies is UNKNOWN:
+    parts = [f"according to the record, it is not true that {CASE_CONDITIONS[name]}" for name, truth in duty.lacking if truth is FALSE]
+    parts += [f"the record does not show that {CASE_CONDITIONS[name]}" for name, truth in duty.lacking if truth is UNKNOWN]
+    if duty.applies is UNKNOWN:
         parts.append("it is not known whether the rule applies to this deployment")
-    return one.component.fill("; ".join(parts)) or "it is not known whether the rule still applies at this stage"
+    return duty.component.fill("; ".join(parts)) or "it is not known whether the rule still applies at this stage"

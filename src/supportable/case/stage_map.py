@@ -154,14 +154,14 @@ def _straight(origin: Point, target: Point) -> list[Point]:
     return [start, (start[0], turn), (end[0], turn), end]
 
 
-def draw(one: Diagram) -> Drawing:
+def draw(diagram: Diagram) -> Drawing:
     """Return the picture of a diagram."""
-    grid = _Grid(one.stages)
-    frames = _frames(one, grid)
-    boxes = tuple(_box(stage, grid, one) for stage in one.stages)
+    grid = _Grid(diagram.stages)
+    frames = _frames(diagram, grid)
+    boxes = tuple(_box(stage, grid, diagram) for stage in diagram.stages)
     taken = [(box.x - _WIDE / 2, box.y - _HIGH / 2, box.x + _WIDE / 2, box.y + _HIGH / 2) for box in boxes]
     arrows = []
-    for way in one.ways:
+    for way in diagram.ways:
         corners = grid.corners(way, frames)
         label = ", ".join(map(str, way.numbers))
         x, y = _place(corners, 9 + 4.0 * len(label), taken)
@@ -174,7 +174,7 @@ def draw(one: Diagram) -> Drawing:
     return Drawing(width=width, height=height, frames=tuple(frames.values()), boxes=boxes, arrows=tuple(ordered))
 
 
-def _box(stage: str, grid: _Grid, one: Diagram) -> Box:
+def _box(stage: str, grid: _Grid, diagram: Diagram) -> Box:
     x, y = grid.middle(stage)
     rank = ENDS.index(stage) if stage in ENDS else -1
     below = "" if rank < 0 else {0: "best outcome", len(ENDS) - 1: "withdrawn"}.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
@@ -182,22 +182,22 @@ def _box(stage: str, grid: _Grid, one: Diagram) -> Box:
         stage=stage,
         x=x,
         y=y,
-        lines=tuple(wrap(one.label(stage), 20)),
+        lines=tuple(wrap(diagram.label(stage), 20)),
         tone=TONES[rank] if rank >= 0 else "",
         below=below,
-        marked=stage in one.marked,
+        marked=stage in diagram.marked,
     )
 
 
-def _frames(one: Diagram, grid: _Grid) -> dict[str, Frame]:
+def _frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
     """Return a frame around each group. The inner frame is omitted if it would contain the same stages as the outer one."""
     made: dict[str, Frame] = {}
-    stages = one.stages
+    stages = diagram.stages
     if members("search", stages) != members("case", stages):
         # An arrow leaves a frame directly above its target.
-        beside = [grid.middle(way.target)[0] for way in one.ways if way.origin == "search"]
-        made["search"] = _around(one.label("search"), [grid.middle(stage) for stage in members("search", stages)], beside, (6, 18, 27))
-    made["case"] = _around(one.label("case"), [grid.middle(stage) for stage in members("case", stages)], [], (13, 38, 32))
+        beside = [grid.middle(way.target)[0] for way in diagram.ways if way.origin == "search"]
+        made["search"] = _around(diagram.label("search"), [grid.middle(stage) for stage in members("search", stages)], beside, (6, 18, 27))
+    made["case"] = _around(diagram.label("case"), [grid.middle(stage) for stage in members("case", stages)], [], (13, 38, 32))
     return dict(reversed(made.items()))
 
 
@@ -213,7 +213,7 @@ def _place(corners: list[Point], half: float, taken: list[tuple[float, float, fl
     spots = [spot for pair in pairwise(corners) for spot in _spots(*pair)]
     total = len(spots)
     order = sorted(range(total), key=lambda index: abs(index - total * 0.35))
-    free = (spots[index] for index in order if not any(_near(spots[index], half, one) for one in taken))
+    free = (spots[index] for index in order if not any(_near(spots[index], half, box) for box in taken))
     return next(free, spots[total // 2])
 
 

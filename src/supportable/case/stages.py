@@ -82,12 +82,12 @@ class Diagram(NamedTuple):
         return (_LABELS | _TITLES)[name].format(noun=self.component.noun, where=where)
 
 
-def diagram(one: Rehearsal, mark: str = "request-removal", *, stage: str = "") -> Diagram:
+def diagram(rehearsal: Rehearsal, mark: str = "request-removal", *, stage: str = "") -> Diagram:
     """Build the diagram. It highlights `stage` if given, or else the shortest path to the action `mark`."""
-    edges = picture(one.exploration)
-    course = next((asked.course for asked in one.asked if asked.act == mark and asked.course), ())
-    marked = (stage,) if stage else stages_along(one.exploration, course) if course else ()
-    reached = {stage_of(one.exploration.start), *(edge.target for edge in edges)}
+    edges = picture(rehearsal.exploration)
+    course = next((asked.course for asked in rehearsal.asked if asked.act == mark and asked.course), ())
+    marked = (stage,) if stage else stages_along(rehearsal.exploration, course) if course else ()
+    reached = {stage_of(rehearsal.exploration.start), *(edge.target for edge in edges)}
     stages = tuple(stage for stage in STAGES if stage in reached)
     meanings: dict[tuple[str, str, str, str], list[Edge]] = {}
     for edge in sorted(edges, key=lambda edge: (STAGES.index(edge.target), STAGES.index(edge.origin), edge.clause)):
@@ -110,9 +110,9 @@ def diagram(one: Rehearsal, mark: str = "request-removal", *, stage: str = "") -
         stages=stages,
         ways=ways,
         entries=tuple(entries),
-        inside=within_stages(one.exploration),
+        inside=within_stages(rehearsal.exploration),
         marked=marked,
-        component=one.exploration.component,
+        component=rehearsal.exploration.component,
     )
 
 

@@ -281,10 +281,10 @@ class StateSoFar:
             environment = environment._replace(vouched=environment.vouched or before.vouched)
             if environment.vouched and environment.is_reference and not before.is_reference:
                 self.reproduction.outcomes += [
-                    one.outcome for one in self.attempts if one.environment == before.name for _ in range(one.trials)
+                    attempt.outcome for attempt in self.attempts if attempt.environment == before.name for _ in range(attempt.trials)
                 ]
         self.environments[environment.name] = environment
-        pairs = [tuple((str(one), str(other)) for one, other in body[name]) for name in ("evidence", "components")]
+        pairs = [tuple((str(part), str(other)) for part, other in body[name]) for name in ("evidence", "components")]
         self.attempts.append(
             Attempt(
                 number=done.number,
@@ -318,7 +318,7 @@ class StateSoFar:
             attempts=tuple(self.attempts),
             deadlines=tuple(self.deadlines),
             first_done=self.first_done,
-            requests=tuple(one._replace(met=self.arrivals.get(one.number, 0)) for one in self.requests.values()),
+            requests=tuple(request._replace(met=self.arrivals.get(request.number, 0)) for request in self.requests.values()),
             replied=self.replied,
             about=self.about,
             moved=self.moved,
@@ -340,7 +340,7 @@ def _efforts(outcomes: Iterable[str]) -> str:
 def struck(log: Iterable[Event]) -> frozenset[int]:
     """Return the numbers of the retracted events. A correction can itself be retracted."""
     gone: set[int] = set()
-    for event in sorted((one for one in log if one.kind == "corrected"), key=lambda one: -one.number):
+    for event in sorted((logged for logged in log if logged.kind == "corrected"), key=lambda logged: -logged.number):
         if event.number not in gone:
             gone.add(int(event.body["event"]))
     return frozenset(gone)
@@ -359,13 +359,13 @@ def happened(log: Sequence[Event]) -> list[Done]:
         if event.number not in gone:
             done.append(Done(number=event.number, when=str(body["when"]), kind=event.kind, body=body))
     places = order_of(log)
-    return sorted(done, key=lambda one: places[one.number])
+    return sorted(done, key=lambda entry: places[entry.number])
 
 
 def order_of(log: Sequence[Event]) -> dict[int, tuple[str, int]]:
     """Return each event's sort key: when it happened, capped by when later events were written, in case a clock was fast."""
     places, latest = {}, "9999"
-    for event in sorted(log, key=lambda one: -one.number):
+    for event in sorted(log, key=lambda event: -event.number):
         latest = min(latest, event.at)
         places[event.number] = (min(str(event.body.get("when", event.at)), latest), event.number)
     return places
@@ -379,7 +379,7 @@ def entries_of(log: Sequence[Event]) -> list[tuple[str, Mapping[str, Any]]]:
 def open_requests(log: Sequence[Event]) -> dict[int, str]:
     """Return the open requests for all components, by event number."""
     ledgers = (ledger_of(log, component) for component in components_in(entries_of(log)))
-    return dict(sorted({one.number: one.text for ledger in ledgers for one in ledger.requests if not one.met}.items()))
+    return dict(sorted({request.number: request.text for ledger in ledgers for request in ledger.requests if not request.met}.items()))
 
 
 def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledger:
@@ -396,6 +396,11 @@ def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledge
 def reproduction_of(ledger: Ledger) -> tuple[tuple[Environment, Decision], ...]:
     """Return the trial result for each environment, in the order of their first trials."""
     return tuple(
-        (environment, decide((one.outcome for one in ledger.attempts if one.environment == name for _ in range(one.trials)), ledger.goal))
+        (
+            environment,
+            decide(
+                (attempt.outcome for attempt in ledger.attempts if attempt.environment == name for _ in range(attempt.trials)), ledger.goal
+            ),
+        )
         for name, environment in ledger.environments.items()
     )

@@ -48,10 +48,10 @@ from supportable.trials.decision import Decision, Plan
 from supportable.verdict.words import answer, cited
 
 
-def _quotation(clause: Clause, packs: Mapping[str, Pack], width: int, indent: int, said: str = "") -> Iterator[str]:
+def _quotation(clause: Clause, packs: Mapping[str, Pack], width: int, indent: int, text: str = "") -> Iterator[str]:
     if clause.id in packs:
         quote, place = cited(clause, packs[clause.id])
-        if quote or clause.says not in said:
+        if quote or clause.says not in text:
             yield from filled(f'"{quote}"' if quote else clause.says, width, indent, indent + 1)
         yield from filled(f"{place}; {clause.id}", width, indent, indent + 2)
 
@@ -70,16 +70,16 @@ def _heading(case: CaseFile, local: Local, width: int) -> Iterator[str]:
 
 
 def _state(case: CaseFile, width: int) -> Iterator[str]:
-    for what, said, event in come_to(case):
+    for what, text, event in come_to(case):
         where = f" (event {event})" if event else ""
-        yield from filled(f"{what}: {said}{where}", width, 2, 4)
+        yield from filled(f"{what}: {text}{where}", width, 2, 4)
 
 
 def _about(case: CaseFile, width: int) -> Iterator[str]:
     about, replied = case.ledger.about, case.ledger.replied
-    for what, said in (("owner", about.owner), ("priority", about.priority), ("ticket", about.ticket)):
-        if said and said != "normal":
-            yield from filled(f"{what}: {printable(said)}", width, 2, 4)
+    for what, text in (("owner", about.owner), ("priority", about.priority), ("ticket", about.ticket)):
+        if text and text != "normal":
+            yield from filled(f"{what}: {printable(text)}", width, 2, 4)
     if replied is not None and replied.number:
         yield from filled(f"ticket at {the_party(replied.party, '', case.component)}: {printable(replied.number)}", width, 2, 4)
     if replied is not None and replied.engineer:
@@ -91,8 +91,8 @@ def _before(case: CaseFile, event: Event, width: int) -> Iterator[str]:
     if event.kind != "acted":
         return
     gone = struck(case.log)
-    same = [one for one in case.log[:-1] if one.kind == "acted" and one.number not in gone]
-    earlier = [one.number for one in same if all(one.body.get(key) == event.body.get(key) for key in ("party", "act", "component"))]
+    same = [event for event in case.log[:-1] if event.kind == "acted" and event.number not in gone]
+    earlier = [other.number for other in same if all(other.body.get(key) == event.body.get(key) for key in ("party", "act", "component"))]
     if earlier:
         undo = f'to undo this one: `supportable case correct {case.id} {event.number} --why "..."`'
         yield from filled(f"event {earlier[-1]} already records the same action; {undo}", width, 2, 4)
@@ -101,24 +101,24 @@ def _before(case: CaseFile, event: Event, width: int) -> Iterator[str]:
 _PLACES = {"now": "now", "unclear": "possibly now", "not_yet": "not yet", "ended": "ended"}
 
 
-def _party(case: CaseFile, one: Next, width: int) -> Iterator[str]:
+def _party(case: CaseFile, side: Next, width: int) -> Iterator[str]:
     packs, missing, issuer = case.sources, missing_for(case.verdict), case.opening["issuer"]
     for place, title in _PLACES.items():
-        for standing in getattr(one, place):
-            clause = standing.clause
+        for duty in getattr(side, place):
+            clause = duty.clause
             yield from filled(f"{title}: {duty_sentence(clause, issuer, case.component)}", width, 2, 4)
-            if place == "now" and standing.done:
+            if place == "now" and duty.done:
                 yield from filled("(this was done anyway)" if "not" in clause.modality else "(done)", width, 4, 4)
             elif place == "ended":
-                yield from filled(f"because: {ended_by(standing)}", width, 4, 6)
+                yield from filled(f"because: {ended_by(duty)}", width, 4, 6)
             elif place != "now":
-                yield from _wanting(standing, missing, width)
+                yield from _wanting(duty, missing, width)
             yield from _quotation(clause, packs, width, 4, duty_sentence(clause, issuer, case.component))
             yield from filled(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 4, 6)
-    for standing in one.done:
-        yield from filled(printable(f"done: {act_words(standing.clause.act, case.component)} ({standing.clause.id})"), width, 2, 4)
-    for standing in one.always:
-        yield from filled(f"always: {standing.clause.says} ({standing.clause.id})", width, 2, 4)
+    for duty in side.done:
+        yield from filled(printable(f"done: {act_words(duty.clause.act, case.component)} ({duty.clause.id})"), width, 2, 4)
+    for duty in side.always:
+        yield from filled(f"always: {duty.clause.says} ({duty.clause.id})", width, 2, 4)
 
 
 def _objection(case: CaseFile, held: Objected, width: int) -> Iterator[str]:
@@ -130,8 +130,8 @@ def _objection(case: CaseFile, held: Objected, width: int) -> Iterator[str]:
         yield from filled(replaced_note(objection.clause, packs.get(objection.clause.id), case.opening["as_of"]), width, 4, 6)
 
 
-def _wanting(standing: Standing, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
-    for kind, words in wanting(standing, missing):
+def _wanting(duty: Standing, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
+    for kind, words in wanting(duty, missing):
         yield from filled(f"{WANTING[kind]}: {words}", width, 4, 6)
 
 
@@ -144,9 +144,9 @@ def course_lines(course: Sequence[Transition], width: int, indent: int, componen
         yield from filled(printable(f"{number}. {who}{move.words}{clause}"), width, indent, indent + 3)
 
 
-def _relationships(one: Rehearsed, width: int) -> Iterator[str]:
-    found = relationships(one.deployment, one.verdict, one.as_of)
-    packs = sources_of(one.verdict, *one.others)
+def _relationships(rehearsed: Rehearsed, width: int) -> Iterator[str]:
+    found = relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
+    packs = sources_of(rehearsed.verdict, *rehearsed.others)
     for vendor in found.vendors:
         yield from filled(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
     for finding in found.recommended:
@@ -156,13 +156,13 @@ def _relationships(one: Rehearsed, width: int) -> Iterator[str]:
         yield "  no rule recommends a support contract"
 
 
-def _worst(one: Worst | None, condition: str, component: Component, width: int) -> Iterator[str]:
-    if one is not None:
+def _worst(worst: Worst | None, condition: str, component: Component, width: int) -> Iterator[str]:
+    if worst is not None:
         yield ""
-        yield from filled(f"Worst outcome if the customer {condition}: {one.end}", width, 0, 2)
-        for clause in one.neglected:
+        yield from filled(f"Worst outcome if the customer {condition}: {worst.end}", width, 0, 2)
+        for clause in worst.neglected:
             yield from filled(f"not done: {duty_sentence(clause, '', component)} ({clause.id})", width, 2, 4)
-        yield from course_lines(one.course, width, 2, component)
+        yield from course_lines(worst.course, width, 2, component)
 
 
 def _environment(environment: Environment, decision: Decision, width: int) -> Iterator[str]:
@@ -206,8 +206,8 @@ class Report:
         for event in in_order(case.log):
             person = f" ({printable(event.body['person'])})" if event.body.get("person", REMOVED_TEXT) != REMOVED_TEXT else ""
             out = f"[retracted by event {gone[event.number]}] " if event.number in gone else ""
-            said = f"{event.number:>4}  {local(str(event.body.get('when', event.at)))}  {out}{event_words(event)}{person}"
-            lines += filled(said, width, 0, 6)
+            text = f"{event.number:>4}  {local(str(event.body.get('when', event.at)))}  {out}{event_words(event)}{person}"
+            lines += filled(text, width, 0, 6)
             lines += [line for name, _ in event.body.get("files", ()) for line in filled(f"file: {printable(name)}", width, 6, 8)]
         count, digest = case.log[-1].number, case.log[-1].digest
         lines += ["", *filled("receipt (store it elsewhere, and check it with `supportable case verify CASE --receipt ...`):", width, 0, 2)]
@@ -225,9 +225,9 @@ class Report:
         if not case.ledger.state.is_open:
             lines += ["", *filled("the case is closed: no further actions are required or allowed", width, 0, 2)]
             return "\n".join(lines) + "\n"
-        for one in nexts:
-            if party in ("", one.party):
-                lines += ["", party_name(one.party, issuer, component), *_party(case, one, width)]
+        for side in nexts:
+            if party in ("", side.party):
+                lines += ["", party_name(side.party, issuer, component), *_party(case, side, width)]
         if case.ledger.state.removal == "done":
             lines += ["", *filled(printable(component.fill(REMOVED)), width, 0, 2)]
             return "\n".join(lines) + "\n"
@@ -259,7 +259,7 @@ class Report:
             lines += _objection(case, held, width)
             last = number
         lines.append("")
-        parties = {one.objection.party for one in found}
+        parties = {objected.objection.party for objected in found}
         silent = [party_name(party, issuer) for party in ("support-provider", "customer") if party not in parties]
         for party in silent:
             lines += filled(f"{party}: no compliance problems", width, 0, 2)
@@ -271,7 +271,7 @@ class Report:
         width = self.width
         event = case.log[-1]
         lines = filled(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
-        lines += [line for one in held for line in _objection(case, one, width)]
+        lines += [line for objected in held for line in _objection(case, objected, width)]
         lines += _before(case, event, width)
         if event.body.get("attribution") in ("suspected", "shown") and not str(event.body.get("basis", "")).strip():
             lines += filled('this has no effect without supporting evidence: record it again with `--basis "..."`', width, 2, 4)
@@ -289,21 +289,26 @@ class Report:
         lines += brief.step_lines(case, width, 2)
         return "\n".join(lines) + "\n"
 
-    def rehearsal(self, one: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: Rehearsed) -> str:
         """Render the possible outcomes of a case."""
         width = self.width
-        packs, issuer = sources_of(one.verdict, *one.others), one.verdict.issuer
-        found = one.rehearsal
+        packs, issuer = sources_of(rehearsed.verdict, *rehearsed.others), rehearsed.verdict.issuer
+        found = rehearsed.rehearsal
         component = found.exploration.component
-        strict = f"{issuer_name(issuer)}: {answer(one.verdict)} ({one.verdict.label})"
+        strict = f"{issuer_name(issuer)}: {answer(rehearsed.verdict)} ({rehearsed.verdict.label})"
         lines = [
-            *filled(f"{printable(one.deployment.name)}: possible outcomes of a support case on {day_in_words(one.as_of)}", width, 0, 2),
-            *filled(f"policy data as of {day_in_words(one.known)}", width, 0, 2),
-            *(brief.answer_lines(one.answer, issuer, width) if one.answer is not None else filled(strict, width, 0, 2)),
+            *filled(
+                f"{printable(rehearsed.deployment.name)}: possible outcomes of a support case on {day_in_words(rehearsed.as_of)}",
+                width,
+                0,
+                2,
+            ),
+            *filled(f"policy data as of {day_in_words(rehearsed.known)}", width, 0, 2),
+            *(brief.answer_lines(rehearsed.answer, issuer, width) if rehearsed.answer is not None else filled(strict, width, 0, 2)),
             *filled(printable(f"third party: {described(component)}" if component != CLUSTER_SERVICE else ""), width, 0, 2),
             *(
                 line
-                for other in one.other_components
+                for other in rehearsed.other_components
                 for line in filled(printable(f"other component: {described(other)}; use `--component {other.id}`"), width, 0, 2)
             ),
             "",
@@ -332,7 +337,7 @@ class Report:
                 lines += _quotation(clause, packs, width, 4)
         if not found.gaps:
             lines.append("  none")
-        lines += ["", "Support contracts", *_relationships(one, width)]
+        lines += ["", "Support contracts", *_relationships(rehearsed, width)]
         return "\n".join(lines) + "\n"
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
@@ -347,16 +352,16 @@ class Report:
         lines += brief.step_lines(case, width)
         return "\n".join(lines) + "\n"
 
-    def plan(self, one: Plan) -> str:
+    def plan(self, plan: Plan) -> str:
         """Return how many trials a goal needs."""
         width = self.width
-        absent, present = one.expected
+        absent, present = plan.expected
         lines = [
-            f"goal: {goal_words(one.goal)}",
-            f'sequential test: {counted(one.when_none_appear, "trial")} in a row without the issue mean "not reproduced"; on average '
-            f"{absent:.1f} trials are needed if the issue is absent, {present:.1f} if it appears at a rate of {one.goal.rate:g}",
+            f"goal: {goal_words(plan.goal)}",
+            f'sequential test: {counted(plan.when_none_appear, "trial")} in a row without the issue mean "not reproduced"; on average '
+            f"{absent:.1f} trials are needed if the issue is absent, {present:.1f} if it appears at a rate of {plan.goal.rate:g}",
             "stop as soon as the result is conclusive: checking after every trial does not change the error rates",
-            f'fixed-size test: {counted(one.fixed_trials, "trial")}; "reproduced" if the issue appears in {one.critical} or more',
+            f'fixed-size test: {counted(plan.fixed_trials, "trial")}; "reproduced" if the issue appears in {plan.critical} or more',
         ]
         return "\n".join(line for text in lines for line in filled(text, width, 0, 2)) + "\n"
 
@@ -393,17 +398,16 @@ class Report:
         """Return which component makes the issue appear, or what to try next."""
         width = self.width
         lines = [*_heading(case, self.local, width), "", "The environments differ in"]
-        for one in found:
-            lines += filled(
-                f"{one.component}: {printable(one.subject)} in the subject, {printable(one.reference)} in the reference", width, 2, 4
-            )
+        for difference in found:
+            subject, reference = printable(difference.subject), printable(difference.reference)
+            lines += filled(f"{difference.component}: {subject} in the subject, {reference} in the reference", width, 2, 4)
         lines += [] if found else ["  no known component"]
         lines += ["", *filled(step.contradiction or step.why, width, 0, 2)]
         if step.next is not None:
             lines += ["", "Next, try an environment with"]
-            for one in found:
-                side, value = ("subject", one.subject) if one.component in step.next else ("reference", one.reference)
-                lines += filled(f"{one.component}: {printable(value)} (as in the {side})", width, 2, 4)
+            for difference in found:
+                side, value = ("subject", difference.subject) if difference.component in step.next else ("reference", difference.reference)
+                lines += filled(f"{difference.component}: {printable(value)} (as in the {side})", width, 2, 4)
             role = "subject" if len(step.next) == len(found) else "other" if step.next else "reference"
             more = counted(step.more_at_least, "more trial")
             lines += filled(f"at least {more} needed; record them with the role `{role}`", width, 2, 4)

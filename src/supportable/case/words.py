@@ -132,25 +132,25 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
 
 def come_to(case: CaseFile) -> Iterator[tuple[str, str, int]]:
     """Yield the label and value of each part of the state, with the event that last set it (0 for none)."""
-    return ((what, said, case.ledger.shown.get(name, 0)) for name, what, said in _state_parts(case))
+    return ((what, phrase, case.ledger.shown.get(name, 0)) for name, what, phrase in _state_parts(case))
 
 
 def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
     state, fill = case.ledger.state, case.component.fill
     for name, (what, words) in _STATE_WORDS.items():
         basis = "" if name != "attribution" or state.attribution not in ("suspected", "shown") or state.basis else ", no basis stated"
-        said = f"{fill(words[getattr(state, name)])}{basis}"
+        phrase = f"{fill(words[getattr(state, name)])}{basis}"
         if name == "attribution" and case.causes and state.attribution != "shown":
             found = f"{causes_words(case.causes)}, according to the trials"
-            said = found if state.attribution == "unknown" else f"{found}; recorded: {said}"
-        if said:
-            yield name, printable(fill(what)), printable(said)
+            phrase = found if state.attribution == "unknown" else f"{found}; recorded: {phrase}"
+        if phrase:
+            yield name, printable(fill(what)), printable(phrase)
 
 
 def in_order(log: Sequence[Event]) -> list[Event]:
     """Return events in the order in which things happened."""
     places = order_of(log)
-    return sorted(log, key=lambda one: places[one.number])
+    return sorted(log, key=lambda event: places[event.number])
 
 
 def event_words(event: Event) -> str:
@@ -166,13 +166,13 @@ def event_words(event: Event) -> str:
         case "tried":
             count, outcome = body["trials"], body["outcome"].replace("-", " ")
             times = "the issue" if count == 1 else f"in {count} trials the issue"
-            said = {"appeared": f"{times} appeared", "not appeared": f"{times} did not appear"}.get(
+            phrase = {"appeared": f"{times} appeared", "not appeared": f"{times} did not appear"}.get(
                 outcome, f"{counted(count, 'trial')} without an outcome"
             )
             level = body["environment"]["level"] or "undecided"
             place = f"{printable(body['environment']['name'])}, {body['environment']['role']}, support level: {level}"
             vouched = f", vouched for by {printable(body['vouched_by'])}" if body.get("vouched_by") else ""
-            return f"{party_name(body['by'])}: {said} ({place}{vouched})"
+            return f"{party_name(body['by'])}: {phrase} ({place}{vouched})"
         case "closed":
             text = f": {printable(body['text'])}" if body["text"] else ""
             return f"closed as {body['end']} by the {party_name(body['by'])}{text}"
@@ -189,8 +189,8 @@ def event_words(event: Event) -> str:
         case "reopened":
             return f"reopened: {printable(body['text'])}"
         case "judged":
-            said = overall_of(body["answer"]).headline if body["answer"] is not None else body["verdict"]["label"]
-            return f"new evidence: {printable(said)}"
+            phrase = overall_of(body["answer"]).headline if body["answer"] is not None else body["verdict"]["label"]
+            return f"new evidence: {printable(phrase)}"
         case "removed":
             return f"names and free text removed from {counted(len(body['events']), 'event')}: {printable(body['text'])}"
         case "recorded":
@@ -208,8 +208,8 @@ def _reply(body: Mapping[str, Any]) -> str:
         f"next update by {body['until']}" if body["until"] else "",
         printable(body["text"]),
     ]
-    told = "; ".join(part for part in parts if part)
-    return f": {told}" if told else ""
+    details = "; ".join(part for part in parts if part)
+    return f": {details}" if details else ""
 
 
 def _recorded(body: Mapping[str, Any], component: Component) -> str:
@@ -254,7 +254,7 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
 
 def silent_parties(case: CaseFile, nexts: Sequence[Next], party: str = "") -> tuple[str, ...]:
     """Return the customer and the component's vendor if no known policy gives them a duty."""
-    speaking = {one.party for one in nexts}
+    speaking = {side.party for side in nexts}
     maker = () if case.component == CLUSTER_SERVICE and not is_third_party_cluster(case.deployment) else (case.component.party,)
     return tuple(name for name in ("customer", *maker) if name not in speaking and party in ("", name))
 
@@ -305,16 +305,16 @@ def _as_reference(environment: Environment) -> Iterator[str]:
         yield f"more information needed: {'; '.join(map(printable, environment.missing))} (or use `--vouched-by NAME`)"
     if environment.supposed:
         rest = ["and more"] if len(environment.supposed) > SUPPOSED_MOST else []
-        told = [*map(printable, environment.supposed[:SUPPOSED_MOST]), *rest]
-        yield f"assumptions: {'; '.join(told)}"
+        details = [*map(printable, environment.supposed[:SUPPOSED_MOST]), *rest]
+        yield f"assumptions: {'; '.join(details)}"
 
 
 def known_so_far(case: CaseFile) -> str:
     """Summarise the recorded findings in one line."""
     at_first = State()
     return "; ".join(
-        f"{what}: {said}"
-        for name, what, said in _state_parts(case)
+        f"{what}: {phrase}"
+        for name, what, phrase in _state_parts(case)
         if getattr(case.ledger.state, name) != getattr(at_first, name) or (name == "attribution" and case.causes)
     )
 
@@ -336,18 +336,18 @@ def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
 WANTING = {"record": "first record", "against": "not until", "missing": "the rule may apply; more information needed"}
 
 
-def wanting(standing: Standing, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
+def wanting(duty: Standing, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
     """Yield the reasons why a duty is not in effect, each with its key in `WANTING`."""
-    for name, truth in standing.lacking:
+    for name, truth in duty.lacking:
         kind, words = ("record", CONDITION_OF[name].record) if truth is UNKNOWN else ("against", CASE_CONDITIONS[name])
-        yield kind, printable(standing.component.fill(words))
-    if standing.applies is UNKNOWN:
-        yield "missing", ", ".join(missing.get(standing.clause.id, ())) or "the facts that the rule depends on"
+        yield kind, printable(duty.component.fill(words))
+    if duty.applies is UNKNOWN:
+        yield "missing", ", ".join(missing.get(duty.clause.id, ())) or "the facts that the rule depends on"
 
 
-def ended_by(standing: Standing) -> str:
+def ended_by(duty: Standing) -> str:
     """Return what ended a duty."""
-    return printable(standing.component.fill(" or ".join(CASE_CONDITIONS[name] for name in standing.clause.until)))
+    return printable(duty.component.fill(" or ".join(CASE_CONDITIONS[name] for name in duty.clause.until)))
 
 
 def together(found: Sequence[tuple[Environment, Decision]]) -> str:

@@ -133,7 +133,7 @@ def _open(options: argparse.Namespace) -> int:
 def _described(given: list[str], question: Question) -> Reading | None:
     """Parse the arguments as a description of a system. Return `None` if they look like paths."""
     text = " ".join(given)
-    if " " not in text or any(os.path.lexists(one) or _PATH.search(one) for one in given):
+    if " " not in text or any(os.path.lexists(argument) or _PATH.search(argument) for argument in given):
         return None
     # Imported late, because the parser is slow to load and cases opened from files do not need it.
     from supportable.ask.described import reading_of_words
@@ -166,7 +166,7 @@ def _list(options: argparse.Namespace) -> int:
         raise UsageError("your user name is not known", None, "set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
         rows = casework.listed(store)
-    asked = [one for one in rows if brief.is_wanted(one.summary, today(), owner=owner, is_open=options.open, late=options.late)]
+    asked = [row for row in rows if brief.is_wanted(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
     print_report(report_in(options).listing(brief.by_urgency(asked, today()), _shown_place(options), today()))
     return MET
 
@@ -226,12 +226,12 @@ def _rehearse(options: argparse.Namespace) -> int:
     if len(options.paths) == 1 and not Path(options.paths[0]).exists() and not {"/", "\\"} & set(options.paths[0]):
         with open_store(options) as store:
             try:
-                one = rehearsing.rehearse_case(casework.load_case(store, options.paths[0], cache()).about(options.component))
+                rehearsed = rehearsing.rehearse_case(casework.load_case(store, options.paths[0], cache()).about(options.component))
             except UnknownCase as error:
                 raise UsageError(f"`{options.paths[0]}` is neither a file nor a case", None, error.hint) from None
     else:
-        one = rehearsing.rehearse_evidence(options.paths, question_of(options), options.issuer, options.component)
-    print_report(report.rehearsal(one))
+        rehearsed = rehearsing.rehearse_evidence(options.paths, question_of(options), options.issuer, options.component)
+    print_report(report.rehearsal(rehearsed))
     return MET
 
 

@@ -141,7 +141,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
                 "attribution": words,
                 "basis": basis,
                 "text": text,
-                "evidence": [list(evidence.file_digest(Path(one))) for one in options.files],
+                "evidence": [list(evidence.file_digest(Path(file))) for file in options.files],
             }
         case "reproduction":
             return {"outcome": words}
@@ -190,7 +190,7 @@ def _goal_of(words: list[str]) -> dict[str, float]:
 
 def _recorded(options: argparse.Namespace, case: CaseFile) -> int:
     event = case.log[-1]
-    held = [one for one in case.conduct(today()) if one.number == event.number]
+    held = [objected for objected in case.conduct(today()) if objected.number == event.number]
     print_report(report_in(options).recorded(case, held))
     return MET
 
@@ -307,7 +307,7 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _evidence(options: argparse.Namespace) -> int:
-    facts = [one for one in options.paths if "=" in one and not Path(one).exists()]
+    facts = [path for path in options.paths if "=" in path and not Path(path).exists()]
     if 0 < len(facts) < len(options.paths):
         raise UsageError(
             "files and FIELD=VALUE cannot be combined", None, "run the command once for each; quote values that contain spaces"
@@ -435,7 +435,7 @@ def _trial(options: argparse.Namespace) -> int:
     one_of(options.role, ROLES, "role of an environment")
     one_of(options.outcome, OUTCOMES, "outcome of a trial")
     files, contents = evidence.kept_files(options.files)
-    shown = tuple(evidence.file_digest(Path(one)) for one in options.files)
+    shown = tuple(evidence.file_digest(Path(file)) for file in options.files)
     with open_store(options) as store:
         case = load(store, options)
         vouched = bool(options.vouched_by)

@@ -45,9 +45,9 @@ def run(options: argparse.Namespace) -> int:
     from supportable.verdict.spans import EACH_DAY
 
     one_of(options.format, make.FORMATS, "format")
-    outputs = [output(one, _BY_SUFFIX) for one in options.output]
+    outputs = [output(argument, _BY_SUFFIX) for argument in options.output]
     question = question_of(options, known_words=(EACH_DAY,))
-    since, until = (day(one) if one is not None else None for one in (options.since, options.until))
+    since, until = (day(argument) if argument is not None else None for argument in (options.since, options.until))
     if since is not None and until is not None and until < since:
         raise UsageError(f"`--until {until}` is before `--from {since}`", None, "swap the two dates")
     found = make.timeline_of(options.paths, question, since=since, until=until)

@@ -112,5 +112,8 @@ class OverTime:
 
 def gist(answer: Answer) -> object:
     """Return the parts of an answer that must be equal for two dates to share a period."""
-    findings, waived = {(one.text, one.unless) for one in answer.findings}, {one.clause for one in answer.fine if one.by_waiver}
+    findings, waived = (
+        {(finding.text, finding.unless) for finding in answer.findings},
+        {entry.clause for entry in answer.fine if entry.by_waiver},
+    )
     return answer.status, bool(answer.conditions), findings, waived, set(answer.not_covered)

@@ -34,7 +34,7 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
     "answer": answer,
     "answer_tone": lambda answer: TONES[shown_status(answer)],
     "now": now,
-    "told": happenings,
+    "happenings": happenings,
     "day": day_in_words,
     "remark": remark,
     "judged": judged,
@@ -74,5 +74,5 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
 
 def _states(course: Course) -> list[str]:
     """Return the states that occur in a vendor's timeline, best first."""
-    found = {state(one.verdict) for one in course.spans}
-    return [one for one in (*LANES, "undecided", "silent") if one in found]
+    found = {state(span.verdict) for span in course.spans}
+    return [word for word in (*LANES, "undecided", "silent") if word in found]

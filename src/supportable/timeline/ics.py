@@ -53,10 +53,10 @@ def render(whole: OverTime, *, full: bool = False) -> str:
 
 
 def _of_answers(found: OverTime) -> Iterator[tuple[str, str, list[str]]]:
-    for one in said_periods(found.periods, found.asked.as_of)[1:]:
-        assert one.first is not None
-        news = [text for text, _ in one.news]
-        yield one.first, ": ".join([one.status, *news[:1]]), [f"{one.days}: {one.status}", *news]
+    for period in said_periods(found.periods, found.asked.as_of)[1:]:
+        assert period.first is not None
+        news = [text for text, _ in period.news]
+        yield period.first, ": ".join([period.status, *news[:1]]), [f"{period.days}: {period.status}", *news]
 
 
 def _of_levels(found: Timeline) -> Iterator[tuple[str, str, list[str]]]:
@@ -79,7 +79,7 @@ def _fill(component: Component, found: OverTime, day: str, summary: str, descrip
 def _description(course: Course, at: int) -> Iterator[str]:
     yield f"{issuer_name(course.issuer)}: {level(course.spans[at].verdict)}"
     yield f"  then: {level(course.spans[at + 1].verdict)}"
-    for one in happenings(course.turns[at]):
-        yield from (f"  {event}" for event in one.happened)
-        yield from (f"    {clause}" for clause in one.clauses)
+    for happening in happenings(course.turns[at]):
+        yield from (f"  {event}" for event in happening.happened)
+        yield from (f"    {clause}" for clause in happening.clauses)
     yield f"  {last_known(course)}"

@@ -27,18 +27,20 @@ def render(whole: OverTime) -> str:
         "known": found.asked.known,
         "from": found.asked.since,
         "until": found.asked.until,
-        "answers": [_period(one) for one in whole.periods],
-        "issuers": [_course(one) for one in found.courses],
+        "answers": [_period(period) for period in whole.periods],
+        "issuers": [_course(course) for course in found.courses],
         "read": [{"file": file, "reader": reader} for file, reader in found.read],
-        "unread": [{"file": one.file, "reason": one.reason} for one in found.unread],
+        "unread": [{"file": file.file, "reason": file.reason} for file in found.unread],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
 def _period(period: Period) -> dict[str, Any]:
     answer = period.answer
-    matters = [{"issuer": one.issuer, "clause": one.clause, "text": one.text, "unless": one.unless} for one in answer.findings]
-    return {"from": period.first, "until": period.last, "status": answer.status, "headline": answer.headline, "findings": matters}
+    findings = [
+        {"issuer": finding.issuer, "clause": finding.clause, "text": finding.text, "unless": finding.unless} for finding in answer.findings
+    ]
+    return {"from": period.first, "until": period.last, "status": answer.status, "headline": answer.headline, "findings": findings}
 
 
 def _course(course: Course) -> dict[str, Any]:
@@ -49,8 +51,8 @@ def _course(course: Course) -> dict[str, Any]:
         "last_date": course.last,
         "clauses": course.clauses,
         "documents": course.documents,
-        "spans": [_span(one) for one in course.spans],
-        "turns": [_turn(one) for one in course.turns],
+        "spans": [_span(span) for span in course.spans],
+        "turns": [_turn(turn) for turn in course.turns],
     }
 
 
@@ -67,17 +69,17 @@ def _span(span: Span) -> dict[str, Any]:
 
 def _levels(verdict: Verdict) -> dict[str, Any]:
     names = {"level": verdict.level, "worst": verdict.worst, "best": verdict.best}
-    words = {name: one.word if one is not None else None for name, one in names.items()}
+    words = {name: level.word if level is not None else None for name, level in names.items()}
     return {"applies": verdict.applies, **words, "label": verdict.label}
 
 
 def _turn(turn: Turn) -> dict[str, Any]:
-    return {"day": turn.day, "causes": [_cause(one) for one in turn.causes]}
+    return {"day": turn.day, "causes": [_cause(cause) for cause in turn.causes]}
 
 
 def _cause(cause: Cause) -> dict[str, Any]:
     citation = cause.clause.citation
-    tiers = {name: cause.pack.tier(one) for name, one in (("left", cause.left), ("leaves", cause.leaves))}
+    tiers = {name: cause.pack.tier(tier_id) for name, tier_id in (("left", cause.left), ("leaves", cause.leaves))}
     return {
         "clause": cause.clause.id,
         "says": cause.clause.says,
@@ -86,7 +88,7 @@ def _cause(cause: Cause) -> dict[str, Any]:
         "before": cause.before,
         "after": cause.after,
         **{name: {"level": tier.level.word, "label": tier.label} for name, tier in tiers.items()},
-        "events": [_event(one) for one in cause.events],
+        "events": [_event(event) for event in cause.events],
     }
 
 

@@ -82,7 +82,7 @@ def picture(course: Course, found: Timeline) -> Picture | None:
     """Return the chart for one vendor, or `None` if there are no dates to show."""
     if found.first is None or found.last is None:
         return None
-    stretches = [_Stretch(first=one.first, last=one.last, state=state(one.verdict), lanes=_lanes(one.verdict)) for one in course.spans]
+    stretches = [_Stretch(first=span.first, last=span.last, state=state(span.verdict), lanes=_lanes(span.verdict)) for span in course.spans]
     return _drawn(stretches, found, course.last)
 
 

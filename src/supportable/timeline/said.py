@@ -67,7 +67,7 @@ def said_periods(periods: Sequence[Period], today: str) -> list[SaidPeriod]:
 
 
 def _days(period: Period) -> str:
-    first, last = (one and day_in_words(one) for one in (period.first, period.last))
+    first, last = (day and day_in_words(day) for day in (period.first, period.last))
     if first and last:
         return first if first == last else f"{first} to {last}"
     return f"From {first}" if first else f"Until {last}" if last else "On all dates"
@@ -77,11 +77,11 @@ def _status(answer: Answer) -> str:
     if answer.status == OPEN and answer.findings:
         return "depends on your support contract"
     issuers = answer.involved if answer.status == SUPPORTED else [finding.issuer for finding in _deciding(answer)]
-    said = f"{_STATUS[answer.status]} by {_names(issuers)}" if issuers else _STATUS[answer.status]
+    label = f"{_STATUS[answer.status]} by {_names(issuers)}" if issuers else _STATUS[answer.status]
     worse = [finding.issuer for finding in answer.findings if answer.status == LIMITED and finding.status == NOT_SUPPORTED]
     if worse:
-        return f"{said}; support by {_names(worse)} depends on your support contract"
-    return f"{said}, with conditions" if answer.conditions else said
+        return f"{label}; support by {_names(worse)} depends on your support contract"
+    return f"{label}, with conditions" if answer.conditions else label
 
 
 def _names(issuers: Sequence[str]) -> str:
@@ -99,8 +99,8 @@ def _news(answer: Answer, before: Answer | None) -> Iterator[tuple[str, str]]:
     deciding = _deciding(answer)
     # Each vendor that the status names gets a reason.
     explained = {finding.issuer for finding in deciding if finding.text not in old or old[finding.text].unless}
-    standing = {finding.issuer: finding.text for finding in reversed(deciding) if finding.issuer not in explained}
-    as_before = [(f"Still applies: {text}", "") for text in dict.fromkeys(reversed(standing.values()))]
+    unchanged = {finding.issuer: finding.text for finding in reversed(deciding) if finding.issuer not in explained}
+    as_before = [(f"Still applies: {text}", "") for text in dict.fromkeys(reversed(unchanged.values()))]
     yield from () if explained else as_before
     for text, finding in {finding.text: finding for finding in (*deciding, *answer.findings)}.items():
         if text not in old or (finding.unless and not old[text].unless):

@@ -24,9 +24,9 @@ def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool =
         return _strict(found.strict, width)
     lines = filled(f"{printable(found.reading.deployment.name)}, {asked_for(found)}", width, 0, 2)
     lines += filled(printable(answer.headline), width, 0, 2)
-    for one in said_periods(periods, found.asked.as_of):
-        lines += ["", *filled(f"{one.days}{' (now)' if one.now else ''}: {one.status}", width, 0, 4)]
-        lines += [line for text, _ in one.news for line in filled(f"- {text}", width, 2, 4)]
+    for period in said_periods(periods, found.asked.as_of):
+        lines += ["", *filled(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
+        lines += [line for text, _ in period.news for line in filled(f"- {text}", width, 2, 4)]
     if full:
         return "\n".join([*lines, "", *filled(FOOTING, width), "", _strict(found.strict, width)])
     past_hint = "`--past` for earlier periods, " * (periods[0].first != found.asked.since)
@@ -35,13 +35,13 @@ def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool =
 
 
 def _unread(files: Sequence[Unread], width: int) -> list[str]:
-    lines = [line for one in files for line in filled(f"{printable(one.file)}: {one.reason}", width, 2, 4)]
+    lines = [line for file in files for line in filled(f"{printable(file.file)}: {file.reason}", width, 2, 4)]
     return ["", "Not read", *lines] if lines else []
 
 
 def _strict(found: Timeline, width: int) -> str:
     lines = filled(heading(found), width, 0, 2)
-    speaking = [one for one in found.courses if one.speaks]
+    speaking = [course for course in found.courses if course.speaks]
     lines += [""]
     for course in speaking:
         answer = now(course, found.asked.as_of)
@@ -72,14 +72,14 @@ def _course(course: Course, width: int) -> Iterator[str]:
 
 def _turn(turn: Turn, remarked: str, width: int) -> Iterator[str]:
     yield f"    on {day_in_words(turn.day)}{': ' + remarked if remarked else ''}"
-    for one in happenings(turn):
-        for event in one.happened:
+    for happening in happenings(turn):
+        for event in happening.happened:
             yield from filled(event, width, 6, 8)
-        if one.quote:
-            yield from filled(f'"{one.quote}"', width, 8, 9)
-        if one.place:
-            yield from filled(one.place, width, 8, 8)
-        for clause in one.clauses[:CLAUSES_SHOWN]:
+        if happening.quote:
+            yield from filled(f'"{happening.quote}"', width, 8, 9)
+        if happening.place:
+            yield from filled(happening.place, width, 8, 8)
+        for clause in happening.clauses[:CLAUSES_SHOWN]:
             yield from filled(clause, width, 8, 10)
-        if len(one.clauses) > CLAUSES_SHOWN:
-            yield f"        and {counted(len(one.clauses) - CLAUSES_SHOWN, 'more rule')}; other formats list them all"
+        if len(happening.clauses) > CLAUSES_SHOWN:
+            yield f"        and {counted(len(happening.clauses) - CLAUSES_SHOWN, 'more rule')}; other formats list them all"

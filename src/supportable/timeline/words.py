@@ -78,7 +78,7 @@ def now(course: Course, day: str) -> str:
 
 def silent(found: Timeline) -> str:
     """Name the vendors whose documents never cover the deployment, or return ""."""
-    names = [issuer_name(one.issuer) for one in found.courses if not one.speaks]
+    names = [issuer_name(course.issuer) for course in found.courses if not course.speaks]
     if not names:
         return "" if found.courses else "no policy pack was checked"
     return f"no document from {', '.join(names)} covers this deployment on any date"
@@ -101,15 +101,17 @@ def happenings(turn: Turn) -> tuple[HappeningLines, ...]:
 
 def _happening(events: Sequence[Event], causes: Sequence[Cause], day: str) -> HappeningLines:
     first = causes[0]
-    row = next((_cited(one.citation, one.document) for one in events if one.citation is not None and one.document is not None), None)
+    row = next(
+        (_cited(event.citation, event.document) for event in events if event.citation is not None and event.document is not None), None
+    )
     where = row or cited(first.clause, first.pack)
     # Where several clauses came with a document, the words of one of them would stand for all; and the event names the document.
     alone = row is not None or len(causes) == 1
-    named = {one.name for one in events if one.what == "document"}
+    named = {event.name for event in events if event.what == "document"}
     place = f"{first.clause.citation.document}, {first.clause.citation.section}" if named else where.place
-    words = tuple(happened(one, day) for one in events)
+    words = tuple(happened(event, day) for event in events)
     return HappeningLines(
-        happened=words, quote=where.quote if alone else "", place=place if alone else "", clauses=tuple(moved(one) for one in causes)
+        happened=words, quote=where.quote if alone else "", place=place if alone else "", clauses=tuple(moved(cause) for cause in causes)
     )
 
 
@@ -141,7 +143,7 @@ def happened(event: Event, day: str) -> str:
 
 def moved(cause: Cause) -> str:
     """Describe the outcome of a clause before and after a change."""
-    left, leaves = (cause.pack.tier(one).level.word for one in (cause.left, cause.leaves))
+    left, leaves = (cause.pack.tier(tier_id).level.word for tier_id in (cause.left, cause.leaves))
     return f"{cause.clause.id}: {_outcome(cause.before, left)} before, {_outcome(cause.after, leaves)} now"
 
 

@@ -118,7 +118,7 @@ def attribute(
     >>> attribute(stack, clean + shown, Goal()).causes
     ('cluster',)
     """
-    names = tuple(one.component for one in differences)
+    names = tuple(difference.component for difference in differences)
     made = _by_configuration(names, trials)
     search = _Search(names, made, goal, impossible)
     try:
@@ -249,7 +249,7 @@ class _Search:
             # Without any of `rest` the issue does not appear (or that cannot be built), with all of it it does.
             least, most = 0, len(rest)
             while between := [cut for cut in range(least + 1, most) if self.possible(frozenset(rest[:cut] + kept))]:
-                cut = min(between, key=lambda one: (abs(2 * one - least - most), one))
+                cut = min(between, key=lambda middle: (abs(2 * middle - least - most), middle))
                 why = f"one of {_listed(rest[least:most])} is needed for the issue; this trial narrows it down"
                 if self.appears(frozenset(rest[:cut] + kept), why):
                     most = cut
@@ -262,7 +262,7 @@ class _Search:
         """Return a smaller subset of `needed` with which the issue still appears, or `None`."""
         for name in needed:
             for gone in self.removals(name, needed):
-                left = [one for one in needed if one not in gone]
+                left = [other for other in needed if other not in gone]
                 if left and self.appears(
                     frozenset(left), f"is {_listed(sorted(gone))} from the subject needed in addition to {_listed(left)}?"
                 ):
@@ -271,13 +271,13 @@ class _Search:
 
     def removals(self, name: str, needed: list[str]) -> list[set[str]]:
         """Return the smallest removable sets that contain `name`: just `name` if that can be built, or else with others."""
-        others = [one for one in needed if one != name]
+        others = [other for other in needed if other != name]
         if self.possible(frozenset(others)):
             return [{name}]
         for size in range(1, min(len(others), TOGETHER_MAX)):
-            more = [set(one) for one in combinations(others, size) if self.reason(frozenset(others) - set(one)) is None]
+            more = [set(group) for group in combinations(others, size) if self.reason(frozenset(others) - set(group)) is None]
             if more:
-                return [{name, *one} for one in more]
+                return [{name, *group} for group in more]
         return []
 
 

@@ -189,20 +189,20 @@ def _run(outcomes: Iterable[str], walk: _Walk) -> _Ran:
     appeared = not_appeared = no_outcome = 0
     outcome, after = UNDECIDED, None
     topped = bottomed = False
-    for one in outcomes:
-        if one == "appeared":
+    for trial in outcomes:
+        if trial == "appeared":
             appeared += 1
             topped = topped or walk.tops(appeared, not_appeared)
-        elif one == "not-appeared":
+        elif trial == "not-appeared":
             not_appeared += 1
             bottomed = bottomed or walk.bottoms(appeared, not_appeared)
-        elif one == "no-outcome":
+        elif trial == "no-outcome":
             no_outcome += 1
         else:
-            near = nearest(str(one), OUTCOMES)
+            near = nearest(str(trial), OUTCOMES)
             known = ", ".join(f"`{name}`" for name in OUTCOMES)
             raise UsageError(
-                f"unknown outcome of a trial `{one}`", hint=f"did you mean `{near}`? Valid values: {known}" if near else f"use {known}"
+                f"unknown outcome of a trial `{trial}`", hint=f"did you mean `{near}`? Valid values: {known}" if near else f"use {known}"
             )
         if after is None and (topped or bottomed):
             outcome, after = (REPRODUCED if topped else NOT_REPRODUCED), appeared + not_appeared + no_outcome
@@ -261,7 +261,7 @@ def _holds_whatever(made: tuple[str, ...], walk: _Walk, ran: _Ran) -> bool:
     # Turning a non-appearance into an appearance raises the rest of the walk, so the two extremes bound all other cases.
     if not ran.counts.no_outcome:
         return True
-    extremes = (tuple(other if one == "no-outcome" else one for one in made) for other in ("appeared", "not-appeared"))
+    extremes = (tuple(other if outcome == "no-outcome" else outcome for outcome in made) for other in ("appeared", "not-appeared"))
     return all(_run(extreme, walk).outcome == ran.outcome for extreme in extremes)
 
 
@@ -474,8 +474,8 @@ def compare(subject: Decision, reference: Decision) -> str:
     known, where, open_, elsewhere = (
         (subject, "subject", reference, "reference") if reference.outcome == UNDECIDED else (reference, "reference", subject, "subject")
     )
-    said = known.outcome.replace("-", " ")
-    return f"{said} in the {where} environment, undecided in the {elsewhere} environment: at least {_trials(open_)} needed there"
+    result = known.outcome.replace("-", " ")
+    return f"{result} in the {where} environment, undecided in the {elsewhere} environment: at least {_trials(open_)} needed there"
 
 
 def _trials(decision: Decision) -> str:

@@ -20,17 +20,17 @@ class Interrupts:
 
     def __enter__(self) -> Interrupts:
         if threading.current_thread() is threading.main_thread():
-            for one in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-                before = signal.getsignal(one)
+            for signum in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+                before = signal.getsignal(signum)
                 # Signals that are already ignored, as under `nohup` or in a script's background job, stay ignored.
                 if before is not signal.SIG_IGN:
-                    self._before.append((one, before))
-                    signal.signal(one, self._count)
+                    self._before.append((signum, before))
+                    signal.signal(signum, self._count)
         return self
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
-        for one, before in self._before:
-            signal.signal(one, before)
+        for signum, before in self._before:
+            signal.signal(signum, before)
 
     @property
     def any(self) -> bool:

@@ -92,13 +92,13 @@ def read_trials(folder: Path) -> tuple[Trial, ...]:
 def changed_evidence(folder: Path, trials: tuple[Trial, ...]) -> tuple[str, ...]:
     """Return the names of the evidence files that are missing or modified."""
     changed = []
-    for one in (one for trial in trials for one in trial.evidence):
+    for file in (file for trial in trials for file in trial.evidence):
         try:
-            same = hashlib.sha256((folder / one.file).read_bytes()).hexdigest() == one.sha256
+            same = hashlib.sha256((folder / file.file).read_bytes()).hexdigest() == file.sha256
         except OSError:
             same = False
         if not same:
-            changed.append(one.file)
+            changed.append(file.file)
     return tuple(changed)
 
 
@@ -148,7 +148,7 @@ def _matching(kept: Kept, lab: Lab, path: Path) -> Kept:
         message = f"`{lab.file}` is not the lab file that these trials were started with on {kept.started}"
         raise TrialsError(message, Place(str(path), 1), "restore that lab file to resume, or start again in another folder")
     named = {name for _, name in kept.open_trials} | set(kept.up) | {trial.environment for _, trial in kept.trials}
-    for stray in sorted(named - {one.name for one in lab.environments}):
+    for stray in sorted(named - {environment.name for environment in lab.environments}):
         raise TrialsError(f"the lab file has no environment `{stray}`", Place(str(path)), "restore the journal, or start again")
     return kept
 

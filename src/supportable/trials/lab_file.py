@@ -161,7 +161,7 @@ def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Enviro
             problems.say(
                 f"the environment `{name.text}` must be a mapping", entry.place, "write `role:`, `deployment:`, `trigger:` and `probe:`"
             )
-    roles = [one.role for one in found]
+    roles = [environment.role for environment in found]
     if len(found) == len(node.pairs) and all(roles):
         if roles.count("subject") != 1:
             problems.say(

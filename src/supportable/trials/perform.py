@@ -87,7 +87,7 @@ class _Performer:
         self.journal = journal
         self.interrupts = interrupts
         self.on_progress = on_progress
-        self.environments = {one.name: one for one in lab.environments}
+        self.environments = {environment.name: environment for environment in lab.environments}
         self.finished = dict(journal.kept.trials)
         self.up = dict.fromkeys(journal.kept.up)
         self.failures: dict[str, int] = {}
@@ -234,7 +234,7 @@ class _Performer:
         place = f"between/{self.journal.lines:05d}-{steps.environment.name}"
         files = self._keep(steps, place)
         if files:
-            evidence = [one._asdict() for one in files]
+            evidence = [file._asdict() for file in files]
             self.journal.write("step", environment=steps.environment.name, step=steps.ran[-1][0], evidence=evidence)
 
     def _count_failures(self, steps: _Steps, why: str, not_torn_down: str) -> None:

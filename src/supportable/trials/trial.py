@@ -46,7 +46,7 @@ class Trial(NamedTuple):
             "at": self.at,
             "by": self.by,
             "reason": self.reason,
-            "evidence": [{"file": one.file, "sha256": one.sha256} for one in self.evidence],
+            "evidence": [{"file": file.file, "sha256": file.sha256} for file in self.evidence],
             "components": dict(self.components),
         }
 
@@ -60,11 +60,11 @@ class Trial(NamedTuple):
         if (outcome == NO_OUTCOME) is not bool(reason):
             raise ValueError("a trial must have a reason if and only if it has no outcome")
         evidence, components = body.get("evidence"), body.get("components")
-        if not isinstance(evidence, list) or not all(isinstance(one, Mapping) for one in evidence):
+        if not isinstance(evidence, list) or not all(isinstance(file, Mapping) for file in evidence):
             raise ValueError("`evidence` of a trial is not a list of files")
         if not isinstance(components, Mapping):
             raise ValueError("`components` of a trial is not a mapping")
-        files = tuple(TrialEvidence(_word(one, "file"), _word(one, "sha256")) for one in evidence)
+        files = tuple(TrialEvidence(_word(file, "file"), _word(file, "sha256")) for file in evidence)
         named = tuple((str(name), _word(components, name, may_be_empty=True)) for name in components)
         return cls(environment, outcome, at, by, reason, files, named)
 

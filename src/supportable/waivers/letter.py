@@ -35,9 +35,9 @@ def blank(text: str) -> str:
     return f"**[to fill in: {text}]**"
 
 
-def render(one: InTheWay, deployment: Deployment, level: Level, as_of: str, known: str) -> str:
+def render(blocker: InTheWay, deployment: Deployment, level: Level, as_of: str, known: str) -> str:
     """Return the letter."""
-    finding = one.finding
+    finding = blocker.finding
     clause, pack = finding.clause, finding.pack
     name = code(printable(deployment.name))
     lines = [
@@ -49,17 +49,17 @@ def render(one: InTheWay, deployment: Deployment, level: Level, as_of: str, know
         "",
         f"We request a written exception to one rule of your policy for the deployment {name}, until {blank('date')}.",
         f"According to your documents as of {day_in_words(known)}, this rule limits its support on {day_in_words(as_of)} to "
-        f'"{prose(one.tier.label)}" ({one.tier.level.word}). We request {prose(_asked_for(pack, level))}.',
+        f'"{prose(blocker.tier.label)}" ({blocker.tier.level.word}). We request {prose(_asked_for(pack, level))}.',
         "",
         "## The rule",
         "",
-        *_clause(one),
+        *_clause(blocker),
         "",
         "## Our configuration",
         "",
         "These are the facts that the rule depends on, with their sources:",
         "",
-        *_facts(one),
+        *_facts(blocker),
         "",
         "## The requirement that is not met",
         "",
@@ -72,7 +72,7 @@ def render(one: InTheWay, deployment: Deployment, level: Level, as_of: str, know
         "",
         "## Our request",
         "",
-        *_readings(one),
+        *_readings(blocker),
         "",
         "## Mitigation",
         "",
@@ -84,14 +84,14 @@ def render(one: InTheWay, deployment: Deployment, level: Level, as_of: str, know
         "It is valid from the date of your letter to the expiry date, and must be reviewed if the rule changes.",
         "",
         "```yaml",
-        *skeleton(one, deployment, level),
+        *skeleton(blocker, deployment, level),
         "```",
     ]
     return "\n".join(lines) + "\n"
 
 
-def _clause(one: InTheWay) -> Iterator[str]:
-    clause, pack = one.finding.clause, one.finding.pack
+def _clause(blocker: InTheWay) -> Iterator[str]:
+    clause, pack = blocker.finding.clause, blocker.finding.pack
     document = pack.document(clause.citation.document)
     quote, place = cited(clause, pack)
     yield f"> {prose(quote)}" if quote else prose(printable(clause.says))
@@ -104,8 +104,8 @@ def _clause(one: InTheWay) -> Iterator[str]:
         yield f"- our summary: {prose(printable(clause.says))}"
 
 
-def _facts(one: InTheWay) -> Iterator[str]:
-    for fact in fact_lines(one.finding.facts):
+def _facts(blocker: InTheWay) -> Iterator[str]:
+    for fact in fact_lines(blocker.finding.facts):
         items = [place.item for place in fact.places if place.item]
         of = f" of {', '.join(map(code, items))}" if items else ""
         yield f"- {code(f'{fact.name} = {fact.value}')}{of}"
@@ -120,16 +120,16 @@ def _asked_for(pack: Pack, level: Level) -> str:
     return f'"{tier.label}" ({tier.level.word})'
 
 
-def _readings(one: InTheWay) -> Iterator[str]:
+def _readings(blocker: InTheWay) -> Iterator[str]:
     # An option that depends on unknown facts is not known to be sufficient.
-    sure = [reading for reading in one.readings if not reading.missing]
+    sure = [reading for reading in blocker.readings if not reading.missing]
     if all(reading.waives for reading in sure):
         yield "We request that the rule be waived for this deployment. No smaller change to it would be sufficient."
         return
     yield "Any one of these changes would be sufficient (smallest first). The rule would no longer limit support:"
     yield ""
     for number, reading in enumerate(sure, 1):
-        yield f"{number}. {prose(reading_words(reading, one.finding.pack))}"
+        yield f"{number}. {prose(reading_words(reading, blocker.finding.pack))}"
 
 
 def _enough(pack: Pack, level: Level) -> Tier:
@@ -137,9 +137,9 @@ def _enough(pack: Pack, level: Level) -> Tier:
     return [tier for tier in pack.tiers if tier.level >= level][-1]
 
 
-def skeleton(one: InTheWay, deployment: Deployment, level: Level) -> Iterator[str]:
+def skeleton(blocker: InTheWay, deployment: Deployment, level: Level) -> Iterator[str]:
     """Yield the lines of the waiver file, with placeholders for the details of the vendor's reply."""
-    clause, pack = one.finding.clause, one.finding.pack
+    clause, pack = blocker.finding.clause, blocker.finding.pack
     yield "waivers:"
     yield f"  - clause: {_quoted(clause.id)}"
     yield f"    issuer: {_quoted(pack.issuer)}"

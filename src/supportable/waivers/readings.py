@@ -85,7 +85,7 @@ def other_readings(
     for verdict in judge(deployment, packs, waivers):
         if not verdict.applies or (verdict.surely_applies and verdict.worst is not None and verdict.worst >= level):
             continue
-        own = [waive(one, waivers).pack for one in packs if one.pack.issuer == verdict.issuer]
+        own = [waive(compiled, waivers).pack for compiled in packs if compiled.pack.issuer == verdict.issuer]
         found.append(_Issuer(verdict, own, level, limit).standpoint(clause))
     return tuple(found)
 
@@ -94,7 +94,7 @@ def edited(packs: Iterable[Pack], readings: Iterable[Reading]) -> list[Pack]:
     """Apply readings to packs and recompute precedence."""
     made = list(packs)
     for reading in readings:
-        made = [_with(pack, reading) if any(one.id == reading.clause.id for one in pack.clauses) else pack for pack in made]
+        made = [_with(pack, reading) if any(clause.id == reading.clause.id for clause in pack.clauses) else pack for pack in made]
     return made
 
 
@@ -104,7 +104,7 @@ def reaches(packs: Iterable[Pack], deployment: Deployment, level: Level) -> bool
 
 
 def _reached(judged: Sequence[tuple[Pack, Outcomes]], level: Level) -> bool:
-    return any(one.applies for _, one in judged) and all(pack.tiers[one.best].level >= level for pack, one in judged)
+    return any(outcomes.applies for _, outcomes in judged) and all(pack.tiers[outcomes.best].level >= level for pack, outcomes in judged)
 
 
 class _Issuer:
@@ -118,15 +118,17 @@ class _Issuer:
         self.limit = limit
         self.plain: dict[int, Outcomes] = {}
         # These caps include waivers, so a waived clause does not block.
-        self.leaves = {one.id: pack.tier(one.caps) for pack in packs for one in pack.clauses if one.caps is not None}
-        self.failed = [one for one in verdict.failed if self._below(one)]
+        self.leaves = {clause.id: pack.tier(clause.caps) for pack in packs for clause in pack.clauses if clause.caps is not None}
+        self.failed = [finding for finding in verdict.failed if self._below(finding)]
 
     def standpoint(self, only: str | None) -> Standpoint:
         in_the_way = tuple(
-            InTheWay(one, self.leaves[one.clause.id], self._readings(one)) for one in self.failed if only in (None, one.clause.id)
+            InTheWay(finding, self.leaves[finding.clause.id], self._readings(finding))
+            for finding in self.failed
+            if only in (None, finding.clause.id)
         )
-        look_first = tuple(one for one in self.verdict.open if self._below(one))
-        others = tuple(one.clause.id for one in self.failed if only not in (None, one.clause.id))
+        look_first = tuple(finding for finding in self.verdict.open if self._below(finding))
+        others = tuple(finding.clause.id for finding in self.failed if only not in (None, finding.clause.id))
         return Standpoint(
             verdict=self.verdict,
             level=self.level,
@@ -140,37 +142,40 @@ class _Issuer:
         return self.leaves[finding.clause.id].level < self.level
 
     def _readings(self, finding: Finding) -> tuple[Reading, ...]:
-        pack = next(one for one in self.packs if any(clause.id == finding.clause.id for clause in one.clauses))
-        clause = next(one for one in pack.clauses if one.id == finding.clause.id)
-        tables = {one.id: one for one in pack.matrices}
-        own = _own(clause, {one.id for one in pack.clauses})
+        pack = next(pack for pack in self.packs if any(clause.id == finding.clause.id for clause in pack.clauses))
+        clause = next(clause for clause in pack.clauses if clause.id == finding.clause.id)
+        tables = {matrix.id: matrix for matrix in pack.matrices}
+        own = _own(clause, {clause.id for clause in pack.clauses})
         asked = clause._replace(applies=own)
         found = []
         if clause.requires is not None:
-            found += [_reading("requires", asked, one) for one in rewordings(clause.requires, True, tables, self.deployment, self.limit)]
-        found += [_reading("applies", asked, one) for one in rewordings(own, False, tables, self.deployment, self.limit)]
+            found += [
+                _reading("requires", asked, rewording)
+                for rewording in rewordings(clause.requires, True, tables, self.deployment, self.limit)
+            ]
+        found += [_reading("applies", asked, rewording) for rewording in rewordings(own, False, tables, self.deployment, self.limit)]
         found += _caps(asked, pack, self.level)
         waived = Reading("waived", (Edit("waived", 1),), asked._replace(caps=pack.tiers[0].id))
-        found.sort(key=lambda one: (len(one.edits), PARTS.index(one.part), cost_of(one.edits)))
+        found.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
         kept: dict[object, Reading] = {}
-        for one in filter(None, map(self._judged, found)):
-            kept.setdefault(_asked_for(one), one)
+        for reading in filter(None, map(self._judged, found)):
+            kept.setdefault(_asked_for(reading), reading)
         return (*list(kept.values())[: self.limit], waived)
 
     def _judged(self, reading: Reading) -> Reading | None:
         """Verify a reading with the other blocking clauses waived. Return it with its effects, or `None` if it is insufficient."""
-        others = [one.clause.id for one in self.failed if one.clause.id != reading.clause.id]
+        others = [finding.clause.id for finding in self.failed if finding.clause.id != reading.clause.id]
         judged = self._judge([reading], others)
         if not _reached(judged, self.level):
             return None
         codes = {clause.id: code for pack, outcomes in judged for clause, code in zip(pack.clauses, outcomes.outcomes, strict=True)}
-        also = tuple(one for one in others if codes[one] in (TRUE, NOT_APPLICABLE))
+        also = tuple(name for name in others if codes[name] in (TRUE, NOT_APPLICABLE))
         if codes[reading.clause.id] != UNKNOWN:
             return reading._replace(also=also)
-        pack = next(one for one, _ in judged if any(clause.id == reading.clause.id for clause in one.clauses))
-        clause = next(one for one in pack.clauses if one.id == reading.clause.id)
-        evaluations = evaluate_clause(clause, self.deployment, {one.id: one for one in pack.matrices})
-        return reading._replace(also=also, missing=tuple(dict.fromkeys(read for one in evaluations for read in one.missing)))
+        pack = next(judged_pack for judged_pack, _ in judged if any(clause.id == reading.clause.id for clause in judged_pack.clauses))
+        clause = next(clause for clause in pack.clauses if clause.id == reading.clause.id)
+        evaluations = evaluate_clause(clause, self.deployment, {matrix.id: matrix for matrix in pack.matrices})
+        return reading._replace(also=also, missing=tuple(dict.fromkeys(read for evaluation in evaluations for read in evaluation.missing)))
 
     def _judge(self, readings: Sequence[Reading], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
         """Evaluate the packs with readings applied and clauses waived. Results for unmodified packs are cached."""
@@ -187,11 +192,11 @@ class _Issuer:
     def _together(self, in_the_way: Sequence[InTheWay], others: Sequence[str]) -> tuple[Reading, ...]:
         """Choose for each clause the smallest reading compatible with earlier choices, skipping clauses that those already resolve."""
         chosen: list[Reading] = []
-        for number, one in enumerate(in_the_way):
-            if any(one.finding.clause.id in reading.also for reading in chosen):
+        for number, blocker in enumerate(in_the_way):
+            if any(blocker.finding.clause.id in reading.also for reading in chosen):
                 continue
             later = [other.finding.clause.id for other in in_the_way[number + 1 :]]
-            for reading in one.readings:
+            for reading in blocker.readings:
                 if _reached(self._judge([*chosen, reading], [*later, *others]), self.level):
                     chosen.append(reading)
                     break
@@ -200,7 +205,7 @@ class _Issuer:
 
 def _own(clause: Clause, ids: Iterable[str]) -> Condition:
     """Return a clause's own scope, without the precedence conditions that `select` appends."""
-    if any(one.clause in ids for one in clause.yields_to):
+    if any(precedence.clause in ids for precedence in clause.yields_to):
         assert isinstance(clause.applies, All)
         return clause.applies.parts[0]
     return clause.applies
@@ -230,19 +235,19 @@ def _caps(clause: Clause, pack: Pack, level: Level) -> list[Reading]:
 
 
 def _with(pack: Pack, reading: Reading) -> Pack:
-    ids = {one.id for one in pack.clauses}
-    own = {one.id: _own(one, ids) for one in pack.clauses}
+    ids = {clause.id for clause in pack.clauses}
+    own = {clause.id: _own(clause, ids) for clause in pack.clauses}
     own[reading.clause.id] = reading.clause.applies
-    texts = [reading.clause if one.id == reading.clause.id else one for one in pack.clauses]
+    texts = [reading.clause if clause.id == reading.clause.id else clause for clause in pack.clauses]
     clauses = []
-    for one in texts:
-        prevailing = [Not(own[other.clause]) for other in one.yields_to if other.clause in ids]
-        clauses.append(one._replace(applies=All((own[one.id], *prevailing)) if prevailing else own[one.id]))
-    tables = {one.id: one for one in reading.tables}
-    return pack._replace(clauses=tuple(clauses), matrices=tuple(tables.get(one.id, one) for one in pack.matrices))
+    for clause in texts:
+        prevailing = [Not(own[other.clause]) for other in clause.yields_to if other.clause in ids]
+        clauses.append(clause._replace(applies=All((own[clause.id], *prevailing)) if prevailing else own[clause.id]))
+    tables = {table.id: table for table in reading.tables}
+    return pack._replace(clauses=tuple(clauses), matrices=tuple(tables.get(matrix.id, matrix) for matrix in pack.matrices))
 
 
 def _waived(pack: Pack, clauses: Iterable[str]) -> Pack:
     named = set(clauses)
     best = pack.tiers[0].id
-    return pack._replace(clauses=tuple(one._replace(caps=best) if one.id in named else one for one in pack.clauses))
+    return pack._replace(clauses=tuple(clause._replace(caps=best) if clause.id in named else clause for clause in pack.clauses))

@@ -31,25 +31,25 @@ def render(judgement: Judgement, level: Level, standpoints: Sequence[Standpoint]
     """Return the report as text."""
     head = f"{printable(judgement.deployment.name)}: why not {level.word} support, {days_in_words(judgement.as_of, judgement.known)}"
     lines = [*filled(head, width, 0, 2), ""]
-    if not any(one.applies for one in judgement.verdicts):
+    if not any(verdict.applies for verdict in judgement.verdicts):
         lines += filled("no document covers this deployment, so no rule blocks it", width, 0, 2)
     elif not standpoints:
         lines += filled(f"every applicable vendor already gives {level.word} support: no rule blocks it", width, 0, 2)
     for point in standpoints:
         lines += [*_standpoint(point, width), ""]
-    at_it = [issuer_name(one.issuer) for one in _at_the_level(judgement, standpoints)]
+    at_it = [issuer_name(verdict.issuer) for verdict in _at_the_level(judgement, standpoints)]
     if at_it and standpoints:
         lines += [*filled(f"{', '.join(at_it)}: already {level.word} support", width, 0, 2), ""]
-    if any(one.in_the_way for one in standpoints):
+    if any(standpoint.in_the_way for standpoint in standpoints):
         lines += filled("to request an exception: `supportable waiver request CLAUSE PATH`", width, 0, 2)
-    for one in judgement.unread:
-        lines += filled(f"not read: {printable(one.file)}: {printable(one.reason)}", width, 0, 2)
+    for file in judgement.unread:
+        lines += filled(f"not read: {printable(file.file)}: {printable(file.reason)}", width, 0, 2)
     return "\n".join(lines).rstrip("\n") + "\n"
 
 
 def _at_the_level(judgement: Judgement, standpoints: Sequence[Standpoint]) -> list[Verdict]:
-    below = {one.verdict.issuer for one in standpoints}
-    return [one for one in judgement.verdicts if one.applies and one.issuer not in below]
+    below = {standpoint.verdict.issuer for standpoint in standpoints}
+    return [verdict for verdict in judgement.verdicts if verdict.applies and verdict.issuer not in below]
 
 
 def _standpoint(point: Standpoint, width: int) -> Iterator[str]:
@@ -57,10 +57,10 @@ def _standpoint(point: Standpoint, width: int) -> Iterator[str]:
     all_of = "" if number < 2 else ", all of which would have to change"
     why = f"{counted(number, 'blocking rule')}{all_of}" if number else "no blocking rule found so far"
     yield from filled(f"{issuer_name(point.verdict.issuer)}: {answer(point.verdict)} - {why}", width, 0, 2)
-    for one in point.in_the_way:
-        yield from _in_the_way(one, width)
+    for blocker in point.in_the_way:
+        yield from _in_the_way(blocker, width)
     if len(point.together) > 1 or number > len(point.together):
-        names = "; ".join(f"{one.clause.id} (option {_number(point, one)})" for one in point.together)
+        names = "; ".join(f"{reading.clause.id} (option {_number(point, reading)})" for reading in point.together)
         yield from filled(f"smallest set of changes: {names}", width, 2, 4)
     if point.look_first:
         yield from _look_first(point, width)
@@ -69,13 +69,13 @@ def _standpoint(point: Standpoint, width: int) -> Iterator[str]:
 
 
 def _number(point: Standpoint, reading: Reading) -> int:
-    readings = next(one.readings for one in point.in_the_way if one.finding.clause.id == reading.clause.id)
+    readings = next(blocker.readings for blocker in point.in_the_way if blocker.finding.clause.id == reading.clause.id)
     return readings.index(reading) + 1
 
 
-def _in_the_way(one: InTheWay, width: int) -> Iterator[str]:
-    finding = one.finding
-    yield from filled(f"{finding.clause.id} limits the level to {one.tier.level.word} ({printable(one.tier.label)})", width, 2, 4)
+def _in_the_way(blocker: InTheWay, width: int) -> Iterator[str]:
+    finding = blocker.finding
+    yield from filled(f"{finding.clause.id} limits the level to {blocker.tier.level.word} ({printable(blocker.tier.label)})", width, 2, 4)
     quote, place = cited(finding.clause, finding.pack)
     yield from filled(f'"{quote}"' if quote else printable(finding.clause.says), width, 4, 5)
     yield from filled(place, width, 4, 4)
@@ -86,7 +86,7 @@ def _in_the_way(one: InTheWay, width: int) -> Iterator[str]:
         if len(sources) > _SOURCES_MAX:
             yield f"      and {len(sources) - _SOURCES_MAX} more sources"
     yield from filled("the rule would no longer block this level", width, 4, 4)
-    for number, reading in enumerate(one.readings, 1):
+    for number, reading in enumerate(blocker.readings, 1):
         yield from filled(f"{number}. {reading_words(reading, finding.pack)}", width, 4, 7)
         if reading.missing:
             yield from filled(f"to confirm this, check {_missing(reading.missing)}", width, 7, 9)
@@ -109,15 +109,15 @@ def _look_first(point: Standpoint, width: int) -> Iterator[str]:
     number = len(point.look_first)
     unchecked = f"{counted(number, 'requirement')} could not be checked and may limit the level to less than {point.level.word}"
     yield from filled(f"more information needed: {unchecked}", width, 2, 4)
-    waiting = Counter(field for one in point.look_first for field in {read.field for read in one.missing})
-    told = gaps(list(dict.fromkeys(read for one in point.look_first for read in one.missing)))
+    waiting = Counter(field for finding in point.look_first for field in {read.field for read in finding.missing})
+    missing = gaps(list(dict.fromkeys(read for finding in point.look_first for read in finding.missing)))
     by_name = {slot_name(field, None): times for field, times in waiting.items()}
-    told_first = sorted(told, key=lambda gap: -by_name[gap.name])
-    for gap in told_first[:_LOOK_MAX]:
+    ranked = sorted(missing, key=lambda gap: -by_name[gap.name])
+    for gap in ranked[:_LOOK_MAX]:
         yield from filled(f"{gap.name}{_of(gap.items)} ({counted(by_name[gap.name], 'requirement')})", width, 4, 6)
         yield from filled(f"to collect it: {gap.collect}", width, 6, 6)
-    if len(told_first) > _LOOK_MAX:
-        yield from filled(f"also: {', '.join(gap.name for gap in told_first[_LOOK_MAX:])}", width, 4, 6)
+    if len(ranked) > _LOOK_MAX:
+        yield from filled(f"also: {', '.join(gap.name for gap in ranked[_LOOK_MAX:])}", width, 4, 6)
 
 
 def render_json(judgement: Judgement, level: Level, standpoints: Sequence[Standpoint]) -> str:
@@ -128,10 +128,10 @@ def render_json(judgement: Judgement, level: Level, standpoints: Sequence[Standp
         "level": level.word,
         "as_of": judgement.as_of,
         "known": judgement.known,
-        "at_the_level": [one.issuer for one in _at_the_level(judgement, standpoints)],
-        "standpoints": [_standpoint_json(one) for one in standpoints],
+        "at_the_level": [verdict.issuer for verdict in _at_the_level(judgement, standpoints)],
+        "standpoints": [_standpoint_json(standpoint) for standpoint in standpoints],
         "read": [{"file": printable(file), "reader": reader} for file, reader in judgement.read],
-        "unread": [{"file": printable(one.file), "reason": printable(one.reason)} for one in judgement.unread],
+        "unread": [{"file": printable(file.file), "reason": printable(file.reason)} for file in judgement.unread],
     }
     return json.dumps(tree, indent=2, ensure_ascii=False) + "\n"
 
@@ -146,15 +146,17 @@ def _standpoint_json(point: Standpoint) -> dict[str, Any]:
         "surely_applies": verdict.surely_applies,
         "in_the_way": [
             {
-                **_clause(one.finding),
-                "leaves": {"tier": one.tier.id, "label": printable(one.tier.label), "level": one.tier.level.word},
-                "facts": _reads(one.finding.facts),
-                "readings": [_reading(reading, one.finding) for reading in one.readings],
+                **_clause(blocker.finding),
+                "leaves": {"tier": blocker.tier.id, "label": printable(blocker.tier.label), "level": blocker.tier.level.word},
+                "facts": _reads(blocker.finding.facts),
+                "readings": [_reading(reading, blocker.finding) for reading in blocker.readings],
             }
-            for one in point.in_the_way
+            for blocker in point.in_the_way
         ],
-        "together": [{"clause": one.clause.id, "reading": _number(point, one)} for one in point.together],
-        "look_first": [{**_clause(one), "missing": _reads(one.missing), "error": one.error or None} for one in point.look_first],
+        "together": [{"clause": reading.clause.id, "reading": _number(point, reading)} for reading in point.together],
+        "look_first": [
+            {**_clause(finding), "missing": _reads(finding.missing), "error": finding.error or None} for finding in point.look_first
+        ],
     }
 
 
@@ -170,13 +172,13 @@ def _reading(reading: Reading, finding: Finding) -> dict[str, Any]:
         "words": reading_words(reading, finding.pack),
         "edits": [
             {
-                "kind": one.kind,
-                "steps": one.steps,
-                "table": one.table or None,
-                "row": one.row or None,
-                "words": edit_words(one, reading.part, finding.pack) if in_text else None,
+                "kind": edit.kind,
+                "steps": edit.steps,
+                "table": edit.table or None,
+                "row": edit.row or None,
+                "words": edit_words(edit, reading.part, finding.pack) if in_text else None,
             }
-            for one in reading.edits
+            for edit in reading.edits
         ],
         "also": list(reading.also),
         "then_look_at": _reads(reading.missing),
@@ -186,10 +188,10 @@ def _reading(reading: Reading, finding: Finding) -> dict[str, Any]:
 def _reads(reads: Sequence[Read]) -> list[dict[str, Any]]:
     return [
         {
-            "field": one.field,
-            "item": None if one.item is None else printable(one.item),
-            "value": shown(one.fact),
-            "sources": [printable(str(source)) for source in one.fact.sources],
+            "field": read.field,
+            "item": None if read.item is None else printable(read.item),
+            "value": shown(read.fact),
+            "sources": [printable(str(source)) for source in read.fact.sources],
         }
-        for one in reads
+        for read in reads
     ]

@@ -79,7 +79,7 @@ class Cost(NamedTuple):
 
 def cost_of(edits: Sequence[Edit]) -> Cost:
     """Return what edits cost together."""
-    return Cost(len(edits), sum(KINDS.index(one.kind) for one in edits), sum(one.steps for one in edits))
+    return Cost(len(edits), sum(KINDS.index(edit.kind) for edit in edits), sum(edit.steps for edit in edits))
 
 
 def changed_value(edit: Edit) -> tuple[str, Value | _Absent] | None:
@@ -158,7 +158,11 @@ def _with(edits: tuple[Edit, ...], more: tuple[Edit, ...]) -> tuple[Edit, ...]:
     for edit in more:
         moved = edit.kind == "bound" or (edit.kind == "cell" and isinstance(edit.after, Order))
         old = next(
-            (one for one in made if moved and (one.kind, one.after, one.table, one.row) == (edit.kind, edit.before, edit.table, edit.row)),
+            (
+                earlier
+                for earlier in made
+                if moved and (earlier.kind, earlier.after, earlier.table, earlier.row) == (edit.kind, edit.before, edit.table, edit.row)
+            ),
             None,
         )
         if old is None:
@@ -190,10 +194,10 @@ class _Editing:
             case All(parts) | Any(parts):
                 yield from self._parts(condition, parts, wish, item, negated)
             case Every(listing, part) | Some(listing, part):
-                against = [one for one in self.deployment.listing(listing).items if self._against(part, wish, one)]
+                against = [item for item in self.deployment.listing(listing).items if self._against(part, wish, item)]
                 # If every item must change, starting with the first is sufficient.
-                for one in against[:1] if isinstance(condition, Every) is wish else against:
-                    for step in self.steps(part, wish, one, negated):
+                for target in against[:1] if isinstance(condition, Every) is wish else against:
+                    for step in self.steps(part, wish, target, negated):
                         yield step._replace(condition=_over(condition, step.condition))
             case Same():
                 if wish:
@@ -300,7 +304,7 @@ class _Editing:
                     edits.append(Edit(kind="cell", steps=other[1], before=cell, after=other[0], table=matrix.id, row=row.id))
             if len(edits) == len(differing):
                 found.append((number, tuple(edits), tuple(cells)))
-        return sorted(found, key=lambda one: cost_of(one[1]))[:_ROWS_MAX]
+        return sorted(found, key=lambda row: cost_of(row[1]))[:_ROWS_MAX]
 
     def _cell(self, cell: Is | Order | Present, item: Item | None) -> Iterator[tuple[Is | Order | Present, int]]:
         """Yield the cell widened to accept the value, with the distance. Dissimilar text is not proposed."""
@@ -357,7 +361,7 @@ def _tests(test: Is | Order | Present, wish: bool, value: Value | _Absent | None
             else:
                 yield Is(field, (*values, value)), "value", _distance(field, value, values)
         case Is(_, values):
-            rest = tuple(one for one in values if one != value)
+            rest = tuple(other for other in values if other != value)
             yield (Is(field, rest), "value", 1) if rest else (Always(FALSE), "test", 1)
         case Order(_, operator, bound):
             steps = _distance(field, value, (bound,))
@@ -386,10 +390,10 @@ def _in_order(field: str, value: Value | _Absent, other: Value | _Absent) -> boo
     """Whether two values of a field are comparable."""
     if value is ABSENT or other is ABSENT:
         return False
-    one, two = FIELDS[field].order_key(value), FIELDS[field].order_key(other)
-    if one is None or two is None:
+    first, two = FIELDS[field].order_key(value), FIELDS[field].order_key(other)
+    if first is None or two is None:
         return False
-    return FIELDS[field].kind != "name" or one[0] == two[0]  # type: ignore[index]
+    return FIELDS[field].kind != "name" or first[0] == two[0]  # type: ignore[index]
 
 
 def _between(field: str, value: Value, other: Value) -> int:
@@ -401,18 +405,18 @@ def _between(field: str, value: Value, other: Value) -> int:
     return max(1, abs(family.index(str(value)) - family.index(str(other))))
 
 
-def _days(one: str, other: str) -> int:
+def _days(first: str, other: str) -> int:
     # Imported late to keep start-up fast; few tests compare dates.
     from datetime import date
 
-    return abs((date.fromisoformat(one) - date.fromisoformat(other)).days)
+    return abs((date.fromisoformat(first) - date.fromisoformat(other)).days)
 
 
 def _likeness(value: Value | _Absent | None, values: Sequence[Value | _Absent]) -> float:
     # Imported late to keep start-up fast; few tests compare text.
     from difflib import SequenceMatcher
 
-    texts = [one.casefold() for one in values if isinstance(one, str)]
+    texts = [value.casefold() for value in values if isinstance(value, str)]
     if not isinstance(value, str):
         return 0.0
     return max((SequenceMatcher(None, value.casefold(), text).ratio() for text in texts), default=0.0)

@@ -32,7 +32,7 @@ class Asked(NamedTuple):
     @property
     def speaks(self) -> bool:
         """Whether any document covers, or may cover, the deployment."""
-        return any(one.applies for one in self.judgement.verdicts)
+        return any(verdict.applies for verdict in self.judgement.verdicts)
 
 
 def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> Asked:
@@ -84,8 +84,8 @@ def _finding(clause: str, verdicts: Sequence[Verdict], compiled: Sequence[Compil
         for finding in verdict.findings:
             if finding.clause.id == clause:
                 return verdict, finding
-    known = [one.id for each in compiled for one in each.pack.clauses]
-    set_aside = dict(one for each in compiled for one in each.pack.set_aside)
+    known = [clause.id for compiled in compiled for clause in compiled.pack.clauses]
+    set_aside = dict(entry for compiled in compiled for entry in compiled.pack.set_aside)
     if clause in set_aside:
         raise UsageError(f"`{clause}` is not in effect: {set_aside[clause]}", None, "use `--as-of` and `--known` to choose other dates")
     near = nearest(clause, known)
@@ -105,7 +105,7 @@ def _check_in_the_way(finding: Finding, level: Level, name: str, standings: Sequ
     if finding.outcome == "true":
         raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", None, see)
     if finding.outcome == "unknown":
-        fields = ", ".join(dict.fromkeys(f"`{one.field}`" for one in finding.missing)) or "more information"
+        fields = ", ".join(dict.fromkeys(f"`{read.field}`" for read in finding.missing)) or "more information"
         raise UsageError(
             f"`{clause.id}` was not checked for `{name}`: it needs {fields}", None, "provide this information first; the rule may be met"
         )
@@ -115,14 +115,16 @@ def _check_in_the_way(finding: Finding, level: Level, name: str, standings: Sequ
             None,
             see,
         )
-    for one in standings:
-        if one.counts and one.waiver.clause == clause.id and _waived_level(one, finding.pack) >= level:
-            raise UsageError(f"`{clause.id}` is already waived for `{name}` until {one.waiver.until}: {one.waiver.reference}", None, see)
+    for waiver in standings:
+        if waiver.counts and waiver.waiver.clause == clause.id and _waived_level(waiver, finding.pack) >= level:
+            raise UsageError(
+                f"`{clause.id}` is already waived for `{name}` until {waiver.waiver.until}: {waiver.waiver.reference}", None, see
+            )
 
 
 def _leaves_less(clause: Clause, pack: Pack, level: Level) -> bool:
     return pack.tier(clause.caps or "").level < level
 
 
-def _waived_level(standing: WaiverStatus, pack: Pack) -> Level:
-    return pack.tier(standing.waiver.leaves).level if standing.waiver.leaves else pack.tiers[0].level
+def _waived_level(status: WaiverStatus, pack: Pack) -> Level:
+    return pack.tier(status.waiver.leaves).level if status.waiver.leaves else pack.tiers[0].level

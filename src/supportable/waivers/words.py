@@ -20,12 +20,12 @@ def reading_words(reading: Reading, pack: Pack) -> str:
     if reading.waives:
         return "if the whole rule were waived for this deployment"
     if reading.part == "caps":
-        now = next(one for one in pack.clauses if one.id == reading.clause.id)
-        tiers = [pack.tier(one or "") for one in (reading.clause.caps, now.caps)]
-        after, before = (f"`{one.label}` ({one.level.word})" for one in tiers)
+        now = next(clause for clause in pack.clauses if clause.id == reading.clause.id)
+        tiers = [pack.tier(tier_id or "") for tier_id in (reading.clause.caps, now.caps)]
+        after, before = (f"`{tier.label}` ({tier.level.word})" for tier in tiers)
         return f"if not meeting it resulted in {after} instead of {before}"
-    said = [edit_words(one, reading.part, pack) for one in reading.edits]
-    return "if " + ", and ".join(said)
+    edits = [edit_words(edit, reading.part, pack) for edit in reading.edits]
+    return "if " + ", and ".join(edits)
 
 
 def edit_words(edit: Edit, part: str, pack: Pack) -> str:
@@ -48,8 +48,8 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
 def _of_table(edit: Edit, pack: Pack) -> str:
     row = f"row {edit.row} of table {edit.table}"
     if edit.kind == "ending":
-        matrix = next(one for one in pack.matrices if one.id == edit.table)
-        until = next((one.dates.until for one in (*matrix.rows, *matrix.ended) if one.id == edit.row), None)
+        matrix = next(matrix for matrix in pack.matrices if matrix.id == edit.table)
+        until = next((row.dates.until for row in (*matrix.rows, *matrix.ended) if row.id == edit.row), None)
         return f"{row} were still in effect{f' (it ended on {until})' if until else ''}"
     if edit.kind == "row" and edit.after is not None:
         near = f"; the closest row is {edit.row}" if edit.row else ""
@@ -99,7 +99,7 @@ def _bound(condition: Condition) -> str:
 
 
 def _values(values: Iterable[Value | _Absent], joint: str = "or") -> str:
-    words = [value_words(one) for one in values]
+    words = [value_words(value) for value in values]
     if len(words) > _VALUES_MAX:
         words = [*words[: _VALUES_MAX - 1], f"{len(words) - _VALUES_MAX + 1} others"]
     return words[0] if len(words) == 1 else f"{', '.join(words[:-1])} {joint} {words[-1]}"
