@@ -1,4 +1,4 @@
-"""A case and its log: what counts, in which order, and what a policy holds against whom."""
+"""A case and its log: which entries take effect, in which order, and which actions breach the policy."""
 
 from __future__ import annotations
 
@@ -42,16 +42,16 @@ def test_every_case_condition_of_the_language_has_a_truth():
 
 @settings(max_examples=150)
 @given(logs())
-def test_a_log_is_sealed_and_only_grows(log):
-    """Whatever is recorded, the log is whole, and every event stands where it was put."""
+def test_a_log_verifies_and_only_grows(log):
+    """Any recorded log passes verification and is numbered without gaps."""
     assert check_log(log) == []
     assert [event.number for event in log] == list(range(1, len(log) + 1))
 
 
 @settings(max_examples=100)
 @given(st.data(), st.lists(st.integers(0, 50), min_size=2, max_size=4, unique=True))
-def test_the_order_of_writing_down_does_not_matter(data, minutes):
-    """Events count in the order in which they happened: written down in any order they come to the same, and so does the conduct."""
+def test_the_order_of_recording_does_not_matter(data, minutes):
+    """Entries take effect in chronological order, so the order of recording changes neither the state nor the compliance result."""
     many = [data.draw(commands(minute)) for minute in minutes]
 
     results = set()
@@ -70,7 +70,7 @@ def test_the_order_of_writing_down_does_not_matter(data, minutes):
 @settings(max_examples=150)
 @given(logs(), st.sampled_from(["2009-03-02", "2010-01-01"]))
 def test_the_conduct_of_a_case_only_grows(log, today):
-    """What was held against an act stays held against it, whatever is recorded later for a later time."""
+    """A compliance problem is never removed by later entries."""
     earlier = [objected for objected in conduct(log[:-1], duties(), today) if objected.number] if len(log) > 1 else []
 
     later = conduct(log, duties(), today)
@@ -81,7 +81,7 @@ def test_the_conduct_of_a_case_only_grows(log, today):
 @settings(max_examples=150)
 @given(logs())
 def test_an_act_is_objected_to_just_when_next_does_not_offer_it(log):
-    """`next` and `conduct` are one policy: a burden that `next` shows as allowed now is never held against its party, any other is."""
+    """`next` and `conduct` agree: a burdensome action is a compliance problem exactly if `next` does not show it as allowed."""
     state = ledger_of(log).state
     if not state.is_open:
         return
@@ -95,7 +95,7 @@ def test_an_act_is_objected_to_just_when_next_does_not_offer_it(log):
 
 
 def test_removal_needs_both_conditions():
-    """A request for removal is held against the provider unless efforts failed before it and a basis was stated before it."""
+    """A request for removal is allowed only after efforts have failed and a basis has been stated."""
     ask = act("support-provider", "request-removal", 3)
 
     assert held(recorded(opened(), ask)) == [(NOT_SHOWN, "request-removal")]
@@ -172,7 +172,7 @@ def test_a_deadline_that_passed_is_not_met_also_when_it_was_made_up_for():
     assert held(recorded(log, act("customer", "engage-vendor", 3)), "2009-03-05") == [(NOT_MET, "engage-vendor")]
 
 
-def test_a_removed_cluster_service_ends_what_is_said_of_it():
+def test_a_removed_cluster_service_ends_its_duties():
     """Once the customer removed the cluster service, no duty about it is in force any more but the one that the removal was asked for."""
     log = recorded(opened(), FAILED, SUSPECTED, act("support-provider", "request-removal", 3), act("customer", "remove-cluster-service", 4))
 
@@ -262,8 +262,8 @@ def test_an_environment_keeps_its_name_for_one_deployment():
         recorded(log, Try(FULL._replace(digest="d" * 64), "not-appeared", "support-provider", at(6)))
 
 
-def test_no_secret_that_somebody_types_is_kept():
-    """Passwords are blacked out before they are kept, wherever text is typed; whom to write back stays."""
+def test_no_secret_in_typed_text_is_stored():
+    """Passwords in typed text are redacted before they are stored. Email addresses are retained."""
     typed = "password=hunter2 of eva@contoso.example"
     log = recorded(
         (begin("c", "2009-03-02T09:00:00Z", {"title": typed, "when": "2009-03-02T09:00:00Z"}),),
@@ -286,15 +286,15 @@ def test_a_word_of_the_command_line_is_wrong_use():
 
 
 def test_a_correction_takes_an_entry_back_and_can_be_taken_back():
-    """What was corrected counts for nothing, in the state and in conduct; the log only grows; and a correction can be corrected."""
+    """A retracted entry affects neither state nor compliance, stays in the log, and is restored by retracting the correction."""
     wrong = recorded(opened(), act("support-provider", "require-removal-for-help", 1))
-    mended = recorded(wrong, Correct(2, "wrong case", "support-provider", at(2)))
-    again = recorded(mended, Correct(3, "it was right", "support-provider", at(3)))
+    corrected = recorded(wrong, Correct(2, "wrong case", "support-provider", at(2)))
+    again = recorded(corrected, Correct(3, "it was right", "support-provider", at(3)))
 
     assert held(wrong, "2009-03-05") == held(again, "2009-03-05") != []
-    assert held(mended, "2009-03-05") == []
-    assert ledger_of(mended).state == ledger_of(opened()).state
-    assert mended[: len(wrong)] == wrong
+    assert held(corrected, "2009-03-05") == []
+    assert ledger_of(corrected).state == ledger_of(opened()).state
+    assert corrected[: len(wrong)] == wrong
 
 
 def test_a_closed_case_goes_on_when_it_is_reopened():
@@ -308,8 +308,8 @@ def test_a_closed_case_goes_on_when_it_is_reopened():
     assert (state.is_open, state.efforts) == (True, "failed")
 
 
-def test_a_name_is_understood_as_people_type_it():
-    """Spaces and capitals make no other party and no other act."""
+def test_a_name_is_recognised_with_spaces_and_capitals():
+    """Party and action names are normalised."""
     assert recorded(opened(), act("Customer", "Engage vendor", 1))[-1].body["act"] == "engage-vendor"
 
 
@@ -320,8 +320,8 @@ def test_what_happened_before_the_opening_counts():
     assert ledger_of(recorded(opened(), early)).state.efforts == "failed"
 
 
-def test_what_was_asked_for_is_waited_for_until_it_comes():
-    """The earliest day that is due comes first; what is late is not met; what has come is not waited for."""
+def test_a_request_is_open_until_it_is_fulfilled():
+    """The earliest due date comes first, an overdue request is not met, and a fulfilled one is no longer the next step."""
     log = recorded(
         opened(),
         Ask("customer", "logs", "support-provider", at(1), "2009-03-09"),
@@ -338,8 +338,8 @@ def test_what_was_asked_for_is_waited_for_until_it_comes():
         recorded(log, Arrive("customer", at(3)))
 
 
-def test_texts_are_gone_and_what_they_meant_stays():
-    """Without names and free texts a case has come to the same, is whole by its receipt, and holds none of them; old entries, too."""
+def test_erasure_removes_text_and_preserves_the_state():
+    """After erasure a case has the same state, matches its receipt and contains no names, including in old-format entries."""
     old = append((), "c", "2009-03-02T09:00:00Z", "opened", {"title": "Eva's mail", "related": "yes", "when": "2009-03-02T09:00:00Z"})
     tried = {"what": "effort", "by": "customer", "when": at(1), "effort": "Eva's restart", "outcome": "pending", "text": ""}
     log = (old, append((old,), "c", at(1), "recorded", tried))
@@ -357,8 +357,8 @@ def test_texts_are_gone_and_what_they_meant_stays():
     assert ledger_of(log).state.efforts == "failed"
 
 
-def test_the_next_step_is_never_held_against_anybody():
-    """In every open state that the policy allows, somebody has something useful to do next, and the policy has nothing against it."""
+def test_the_next_step_is_never_a_compliance_problem():
+    """Every reachable open state has a next step, and the policy allows it."""
     base = ledger_of(opened())
     for state in explore(duties()).steps:
         if not state.is_open:

@@ -21,7 +21,7 @@ OPEN = ("case", "open", STORIES / "mail.yaml", "--issue", "Mail stops", "--relat
 
 @pytest.fixture
 def place(tmp_path) -> Path:
-    """Where the cases of a test are kept."""
+    """The location of the test's case store."""
     return tmp_path / "cases.sqlite"
 
 
@@ -35,7 +35,7 @@ def case(command, place):
     return run
 
 
-def told_well(done: subprocess.CompletedProcess[str], words: str) -> None:
+def assert_clear_error(done: subprocess.CompletedProcess[str], words: str) -> None:
     """One sentence and a hint, no traceback, and nothing on standard output."""
     assert done.returncode in (1, 2), done
     assert "Traceback" not in done.stderr
@@ -44,8 +44,8 @@ def told_well(done: subprocess.CompletedProcess[str], words: str) -> None:
     assert len(done.stderr.splitlines()) <= 3
 
 
-def test_a_case_of_before_goes_on_and_can_forget(case, place):
-    """A store of a released version is led to today's form by the first write; its old receipt holds, also when its names are gone."""
+def test_an_old_case_can_be_extended_and_erased(case, place):
+    """A store from a released version is migrated on first write. Its old receipt stays valid, even after erasure."""
     shutil.copy(RELEASED / "cases.sqlite", place)
     receipt = case("case", "verify", "contoso-mail-1").stdout.split()[-1]
     state = json.loads(case("case", "show", "contoso-mail-1", "--format", "json").stdout)["case"]["state"]
@@ -83,14 +83,14 @@ def test_a_packet_can_follow_new_evidence_after_a_removal(case, tmp_path):
     assert done.returncode == 0, done.stderr
 
 
-def test_a_file_of_an_entry_is_kept_without_its_passwords(case, tmp_path):
+def test_an_attachment_is_stored_without_its_passwords(case, tmp_path):
     """What an entry names is in the case and comes back; what is too large is refused, and nothing is recorded."""
     case(*OPEN)
     case("case", "record", "contoso-mail-1", "note", "see the log", "--file", STORIES / "logs.log")
     large = tmp_path / "large.dmp"
     large.write_bytes(bytes(10_000_001))
 
-    told_well(case("case", "record", "contoso-mail-1", "note", "see the dump", "--file", large), "too large")
+    assert_clear_error(case("case", "record", "contoso-mail-1", "note", "see the dump", "--file", large), "too large")
     assert case("case", "files", "contoso-mail-1", "-o", tmp_path / "out").returncode == 0
     kept = (tmp_path / "out" / "2-logs.log").read_text()
     assert "volume F: offline" in kept
@@ -117,7 +117,7 @@ def test_a_case_moves_between_stores_and_is_still_the_same(command, case, server
 
 
 def test_the_verdict_comes_out_as_it_was_when_the_policy_has_changed(command, tmp_path):
-    """A case is run by the policy it was opened under, which is kept with it: the pack may be gone or say something else."""
+    """A case follows its stored copy of the policy, even if the pack has since changed."""
     pack = tmp_path / "agreement"
     (pack / "clauses").mkdir(parents=True)
     (pack / "pack.yaml").write_text(
@@ -145,7 +145,7 @@ def test_the_verdict_comes_out_as_it_was_when_the_policy_has_changed(command, tm
 
 
 def test_of_two_commands_at_once_none_is_lost(command, case, place):
-    """Commands that run at the same time are each recorded or each told to look again; what was acknowledged is in the log."""
+    """Concurrent commands are either recorded or rejected with a conflict. Every acknowledged entry is in the log."""
     case(*OPEN)
     environment = {**os.environ, "SUPPORTABLE_STORE": str(place), "TZ": "UTC"}
     line = [sys.executable, "-m", "supportable", "case", "record", "contoso-mail-1", "note"]
@@ -200,22 +200,22 @@ BROKEN = {
 
 
 @pytest.mark.parametrize("name", BROKEN)
-def test_a_store_that_cannot_be_used_is_told_in_a_sentence(name, case, place):
+def test_a_store_that_cannot_be_used_is_reported_in_a_sentence(name, case, place):
     """A damaged file, a file that is no database, a folder: one sentence, no traceback, exit code 1."""
     case(*OPEN)
     BROKEN[name][0](place)
 
     for arguments in (("case", "next", "contoso-mail-1"), OPEN):
-        told_well(case(*arguments), "cases.sqlite")
+        assert_clear_error(case(*arguments), "cases.sqlite")
 
 
-def test_a_locked_store_is_told_in_a_sentence(case, place):
+def test_a_locked_store_is_reported_in_a_sentence(case, place):
     """While another program holds the database, a command waits a little and then says so; afterwards it works."""
     case(*OPEN)
     holder = sqlite3.connect(place, isolation_level=None)
     holder.execute("BEGIN EXCLUSIVE")
 
-    told_well(case("case", "record", "contoso-mail-1", "note", "x"), "cases.sqlite")
+    assert_clear_error(case("case", "record", "contoso-mail-1", "note", "x"), "cases.sqlite")
 
     holder.execute("ROLLBACK")
     holder.close()
@@ -233,15 +233,15 @@ def test_a_full_disk_loses_nothing(case, place, tmp_path):
         line, env=environment, capture_output=True, text=True, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
     )
 
-    told_well(done, "cases.sqlite")
+    assert_clear_error(done, "cases.sqlite")
     assert case("case", "verify", "contoso-mail-1").stdout.startswith("contoso-mail-1: 1 event")
 
 
-def test_a_server_that_is_gone_is_told_in_a_sentence(command):
+def test_a_server_that_is_down_is_reported_in_a_sentence(command):
     """A PostgreSQL server that does not answer, and a password in its address, which is never repeated."""
     done = command("case", "list", "--store", "postgresql://eva:hunter2@127.0.0.1:1/base")
 
-    told_well(done, "postgresql://")
+    assert_clear_error(done, "postgresql://")
     assert "hunter2" not in done.stderr
 
 

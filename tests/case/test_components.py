@@ -1,4 +1,4 @@
-"""Cases about any third party: each component has its own course, and the vendor keeps its duty for its own product."""
+"""Cases about any third party: each component is tracked separately, and the provider still supports its own product."""
 
 from __future__ import annotations
 
@@ -113,7 +113,7 @@ def test_a_third_party_does_not_erase_the_duty_to_help(case, text):
 
 
 def test_a_reproduction_that_was_required_is_the_customers_turn(case):
-    """The act keeps its name of before, and no duty of a product that is not there is listed."""
+    """The action's earlier name still works, and no duties are listed for products that the deployment does not have."""
     run = case(EXCHANGE + nodes("hypervisor: Nutanix AHV"))
     step = run("act c microsoft require-reproduction-without-hypervisor")["case"]["next_step"]
 
@@ -185,7 +185,7 @@ def test_a_component_that_cannot_be_meant_is_refused_in_a_sentence(case, typed, 
     assert (done.returncode != 0) == bool(message) and message in done.stderr
 
 
-def test_a_component_keeps_its_course_when_evidence_names_it(case):
+def test_a_component_keeps_its_history_when_evidence_names_it(case):
     """DataKeeper is the storage software that was suspected, not a second component and not another cluster service."""
     run = case(SQL + nodes("virtual: no, third_party_storage_software: yes"))
     run("record c attribution shown --basis dump")

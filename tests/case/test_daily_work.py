@@ -88,8 +88,8 @@ def test_help_is_owed_as_the_answer_has_it(begin, case, name, held):
         ("sql-on-veritas", [], "resolved"),
     ],
 )
-def test_who_types_each_next_step_comes_to_an_end(begin, case, name, entries, end):
-    """No command that is named as next is named again, the last one closes the case, and nothing is held against who followed them."""
+def test_following_each_next_step_closes_the_case(begin, case, name, entries, end):
+    """No suggested command repeats, the last one closes the case, and following them causes no compliance problem."""
     found, seen = begin(name), set()
     for entry in entries:
         found = case(entry)["case"]
@@ -122,8 +122,8 @@ def test_an_open_answer_asks_its_question(begin, case, typed):
         assert (found["answer"]["status"], row["answer"], row["next"]) == (status, status, found["next_step"])
 
 
-def test_new_evidence_takes_the_place_of_what_it_replaces(begin, case, typed):
-    """An old update is not that of a new release; nodes that are gone are said, and hidden in packets; evidence dated back counts."""
+def test_new_evidence_supersedes_older_facts(begin, case, typed):
+    """A new release drops the old update, removed nodes are reported and redacted in packets, and backdated evidence applies."""
     begin("exchange-2019")
     case("record c note 'ALFA hangs'")
     case("evidence c nodes.domain_role=member-server")
@@ -139,8 +139,8 @@ def test_new_evidence_takes_the_place_of_what_it_replaces(begin, case, typed):
     assert "correct event 4 first" in typed("case correct c 3 --why slip").stderr
 
 
-def test_what_a_vendor_said_stays_and_goes_out(begin, case):
-    """Its number outlasts a reply without one, its next day is waited for, and tickets and packets have what the case knows."""
+def test_a_vendor_s_reply_persists_and_is_exported(begin, case):
+    """The vendor's ticket number survives a later reply, its next update is the next step, and both reach tickets and packets."""
     begin("rhel")
     case("record c priority High")
     case("reply c storage-vendor information --number S-7")
@@ -165,15 +165,15 @@ def test_a_packet_gives_no_reason_that_is_not_so(begin, case):
     assert [clause["clause"] for clause in referral["clauses"]] == ["kb810986.refer-when-not-reproduced"]
 
 
-def test_an_option_that_was_always_passed_over_is_named(begin, typed):
-    """Scripts that give it go on working, and are told that it is not kept."""
+def test_an_option_that_is_ignored_causes_a_warning(begin, typed):
+    """Scripts that pass the option continue to work, and get a warning that it was ignored."""
     begin("rhel")
     for line in ("record c note x --outcome resolved", "record c effort x --basis y", "forget c --why x --file rhel.yaml"):
         done = typed(f"case {line}")
         assert done.returncode == 0 and "was ignored" in done.stderr, line
 
 
-def test_what_an_entry_does_not_use_is_refused_or_kept(begin, case, typed):
+def test_unused_input_is_rejected_or_stored(begin, case, typed):
     """No option and no value is taken and then lost in silence."""
     begin("rhel")
     for line in (
@@ -191,8 +191,8 @@ def test_what_an_entry_does_not_use_is_refused_or_kept(begin, case, typed):
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
-def test_a_removal_travels_with_a_continuation(begin, case, typed, request, kind):
-    """What one side has forgotten goes at the other, a file that another entry has too stays, and both list the same next step."""
+def test_importing_a_later_export_applies_its_erasures(begin, case, typed, request, kind):
+    """Erased text is erased in the other store too, a shared attachment stays, and both stores list the same next step."""
     other = "--store " + ("other.sqlite" if kind == "sqlite" else request.getfixturevalue("server").new_database())
     begin("2009")
     case("record c note 'Ann is ill' --file rhel.yaml --file sql.yaml")
@@ -208,7 +208,7 @@ def test_a_removal_travels_with_a_continuation(begin, case, typed, request, kind
 
 
 def test_a_case_of_the_first_release_takes_new_evidence(case):
-    """It is judged by the policy that the case keeps, and what the documents of today say is said beside it."""
+    """The evidence is checked under the case's stored policy, and the result under today's policy is shown too."""
     shutil.copy(TESTS / "released" / "37ef321" / "cases.sqlite", "cases.sqlite")
     found = case("evidence contoso-mail-1 nodes.domain_role=member-server")
 
@@ -231,12 +231,12 @@ def test_a_fast_clock_outweighs_no_later_entry():
     assert (ledger_of(log).state.efforts, ledger_of(log).state.end) == ("failed", "withdrawn")
 
 
-def test_what_came_before_it_was_asked_for_has_come():
+def test_an_arrival_dated_before_its_request_fulfils_it():
     """An arrival settles its request whichever is dated first."""
     assert ledger_of(recorded(opened(), Ask("customer", "logs", "support-provider", at(9)), Arrive("customer", at(1)))).requests[0].met == 3
 
 
-def test_who_vouches_does_so_for_every_trial_of_the_environment():
+def test_vouching_covers_every_trial_of_the_environment():
     """An appearance counts whether it was recorded before the vouching or after it."""
     unknown = FULL._replace(level="")
     vouched = Try(unknown._replace(vouched=True), "not-appeared", "customer", at(2))
@@ -245,7 +245,7 @@ def test_who_vouches_does_so_for_every_trial_of_the_environment():
         assert ledger_of(recorded(opened(), vouched, Try(unknown, "appeared", "customer", at(minute)))).state.reproduction == "reproduced"
 
 
-def test_days_are_due_ahead_and_happened_behind():
+def test_due_dates_are_in_the_future_and_event_times_in_the_past():
     """A weekday, or a day without a year, is read in the direction in which people mean it."""
     due = {"Friday": "2026-12-25", "mon": "2026-12-28", "5 Jan": "2027-01-05", "in 2 weeks": "2027-01-07", "1 Dec": "2026-12-01"}
     happened = {

@@ -1,4 +1,4 @@
-"""Laws of the log of a case: nothing in it can change, go or come without being found."""
+"""The log of a case is tamper-evident: every change, removal and insertion is detected."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ KINDS = st.sampled_from(["opened", "acted", "tried"])
 def log_of(*written: tuple[str, dict], case: str = "case-1") -> tuple[Event, ...]:
     log: tuple[Event, ...] = ()
     for kind, body in written:
-        # Every other event has its texts sealed apart.
+        # Every other event has separately hashed text.
         salt = "salt" if len(log) % 2 else ""
         log += (append(log, case, AT, kind, body, salt, tuple(body)),)
     return log
@@ -82,8 +82,8 @@ def test_what_json_could_not_give_back_is_refused(value, said):
 
 
 @pytest.mark.parametrize("depth", range(60, 68))
-def test_what_can_be_sealed_can_be_checked_and_read(depth):
-    """However deep a body is, either it is refused, or its event is sealed, clean, and comes back from its line."""
+def test_an_accepted_event_can_be_verified_and_read(depth):
+    """At any nesting depth, a body is either rejected or produces an event that verifies and survives a round trip."""
     body: dict = {}
     for _ in range(depth):
         body = {"in": body}
@@ -97,7 +97,7 @@ def test_what_can_be_sealed_can_be_checked_and_read(depth):
     assert from_line(to_line(event)) == event
 
 
-def test_what_cannot_be_sealed_is_never_clean():
+def test_an_event_that_cannot_be_hashed_never_verifies():
     """An event that has no canonical form is found, also when it states no digest."""
     event = Event("c", 1, AT, "tried", {"rate": math.nan}, "", "")
 
@@ -157,8 +157,8 @@ def test_any_change_of_any_field_is_found(log, data):
     assert "was changed" in problems[0].message
 
 
-def test_texts_can_go_and_the_seals_hold():
-    """Without its texts an event has the seal that it had, in the log, in a line and by a receipt; other texts are found."""
+def test_erasing_text_preserves_the_hash_chain():
+    """An event verifies after its text is erased, but not if the text is replaced."""
     log = log_of(("opened", {"rate": 0.05}), ("recorded", {"text": "Ann called", "files": ["a.txt"], "rate": 0}), ("tried", {}))
     line = parse(to_line(log[1]))
     bare = from_line(canonical({name: line[name] for name in line if name not in ("salt", "texts")}).decode())
@@ -172,8 +172,8 @@ def test_texts_can_go_and_the_seals_hold():
     )
 
 
-def test_an_event_of_before_can_be_emptied():
-    """Where texts were not sealed apart, the whole body goes and the digest stays; without a later event that says so it was changed."""
+def test_an_old_format_event_can_be_emptied():
+    """An event without separately hashed text loses its whole body, which is valid only if a later event records the erasure."""
     log = log_of(("opened", {"title": "Ann's mail"}), case="c")
     log += (append(log, "c", AT, "removed", {"emptied": [1]}),)
     emptied = (log[0]._replace(body={}), log[1])
@@ -204,7 +204,7 @@ def test_any_removal_is_found(log, data):
 
 @given(LOGS, BODIES, st.data())
 def test_any_insertion_is_found(log, body, data):
-    """An event put between others is found, even one sealed to follow the event before it."""
+    """An inserted event is detected, even if it is correctly chained to its predecessor."""
     place = data.draw(st.integers(0, len(log) - 1))
     false = append(log[:place], "case-1", "2026-11-26T00:00:00Z", "acted", body)
     put_in = (*log[:place], false, *log[place:])
@@ -226,8 +226,8 @@ def test_any_duplication_and_any_swap_is_found(log, data):
 
 
 @given(LOGS, BODIES, st.data())
-def test_a_log_written_anew_is_found_by_any_receipt_from_there_on(log, body, data):
-    """Somebody who seals everything anew from one event on is found by a receipt of that event or a later one."""
+def test_a_rewritten_log_is_found_by_any_receipt_from_there_on(log, body, data):
+    """A log that was rewritten from one event on is detected by a receipt for that event or a later one."""
     place = data.draw(st.integers(0, len(log) - 1))
     anew = log[:place]
     for event in log[place:]:
@@ -280,8 +280,8 @@ GOOD = to_line(log_of(("opened", {"a": 1}))[0])
         (GOOD.replace('{"a":1}', '{"a":1},"b":2'), "unknown field `b` of an event"),
     ],
 )
-def test_a_line_that_is_no_event_is_refused_with_its_place(line, said):
-    """Whatever a line holds, it is an event or one sentence with the place."""
+def test_a_line_that_is_not_an_event_is_rejected_with_its_location(line, said):
+    """Any line gives either an event or a one-sentence error with its location."""
     with pytest.raises(EventError) as caught:
         from_line(line, Place("case.jsonl", 3))
 
@@ -312,12 +312,12 @@ def test_no_text_makes_the_reader_stumble(text):
     ],
 )
 def test_an_event_that_no_store_could_keep_is_refused(case, at, kind, body, said):
-    """Names are names, times are UTC, bodies are JSON; before anything is sealed."""
+    """Names, times and bodies are validated before an event is hashed."""
     with pytest.raises(EventError, match=said):
         append([], case, at, kind, body)
 
 
-def test_a_sealed_event_does_not_follow_its_caller():
+def test_an_event_copies_its_body():
     """Changing the mapping afterwards does not change the event."""
     body = {"efforts": ["restart"]}
     event = append([], "c", AT, "opened", body)

@@ -205,7 +205,7 @@ def test_every_event_is_on_the_page_with_the_reader_s_time(kept, reports):
     assert f"{case.log[-1].number}:{case.log[-1].digest}" in made
 
 
-def test_every_duty_stands_with_its_modality_in_words(kept, reports):
+def test_every_duty_is_shown_with_its_modality_in_words(kept, reports):
     """`must not`, `may` and `will try to` are words on the page, each with a class of its own, and every party has its card."""
     case, _ = kept
     parsed = Page(reports["next"][0])
@@ -229,7 +229,7 @@ def test_only_the_asked_party_is_shown(kept):
 
 
 def test_conduct_is_grouped_by_party_and_kind(reports):
-    """Each party is one heading, each kind one heading below it, and what was done is held against its clause."""
+    """Each party has a heading, with one subheading for each kind of compliance problem."""
     made = reports["conduct"][0]
     headings = re.findall(r"<h([23])>([^<]*)", made)
 
@@ -257,8 +257,8 @@ def test_the_same_case_gives_the_same_bytes(kept, reports):
     assert all(str(MAIL.parent.parent) not in made for made, _ in reports.values())
 
 
-def test_the_rehearsal_says_both_worst_ends_and_each_contract(reports):
-    """Text, JSON and page agree: the worst end with the customer's duties done and undone, and the contract with each vendor."""
+def test_the_rehearsal_shows_both_worst_outcomes_and_each_contract(reports):
+    """JSON and HTML agree on the worst outcomes with and without the customer's duties fulfilled, and on each contract."""
     made, plain = reports["mail"]
     document, text = json.loads(plain), Page(made).text
 

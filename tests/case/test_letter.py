@@ -110,7 +110,7 @@ PIECES += ("\u202e", "{maker}", "&amp;", "\\", '"', ",", "ü😀", "word " * 300
 TEXTS = st.lists(st.sampled_from(PIECES) | st.text(max_size=5), min_size=1, max_size=5).map("".join).filter(str.strip)
 
 
-def test_whatever_people_typed_a_letter_is_short_and_stays_text(enter):
+def test_with_any_typed_text_a_letter_is_short_and_stays_text(enter):
     """Under 200 words; no name or free text becomes Markdown or a mail header."""
     case = enter(EFFORT, SUSPECTED, act("require-removal-for-help"), act("decline-removal", "customer"))
     due = letters_due(case)

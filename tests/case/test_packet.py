@@ -206,7 +206,7 @@ def refused(done: subprocess.CompletedProcess[str], words: str) -> None:
 
 
 def test_what_cannot_be_is_refused_in_one_sentence(kept, tmp_path):
-    """An unknown party, the provider itself, an unknown case, a file that is there, a folder that is not: nothing is written."""
+    """Nothing is written for an unknown party, the provider itself, an unknown case, an existing file or a missing folder."""
     there = tmp_path / "there.zip"
     there.write_bytes(b"mine")
     ask = ("packet", "fabrikam-mail-1", "--to", "cluster-vendor", "-o")

@@ -116,25 +116,26 @@ def mail(*names: str):
     return deployment_of("contoso-mail", {"cluster.name": Known("contoso_mail")}, {"nodes": Listing(items, True, "")})
 
 
-def told(text: str, *names: str, recipient: str = "cluster-vendor") -> str:
+def redact_text(text: str, *names: str, recipient: str = "cluster-vendor") -> str:
     return Redaction(names_of((mail(*(names or ("EXN1", "EXN2"))),), [text], recipient, ()), ()).text(text)
 
 
 def test_names_are_replaced_in_free_text_as_whole_words_whatever_their_case():
     """Longest first, next to any sign but a letter or digit, with their domain, and never within a word."""
-    assert told("exn1 and EXN2.contoso.example") == "node-1 and node-2.domain-1"
+    assert redact_text("exn1 and EXN2.contoso.example") == "node-1 and node-2.domain-1"
     assert (
-        told(r"CONTOSO\svc on exn1_old, contoso-mail, Contoso_Mail, exn10") == r"domain-1\svc on node-1_old, deployment-1, cluster-1, exn10"
+        redact_text(r"CONTOSO\svc on exn1_old, contoso-mail, Contoso_Mail, exn10")
+        == r"domain-1\svc on node-1_old, deployment-1, cluster-1, exn10"
     )
-    assert told("exn1.log, exn1.emea.fabrikam.net.log: 10.0.0.5") == "node-1.log, node-1.domain-1.log: address-1".replace(
+    assert redact_text("exn1.log, exn1.emea.fabrikam.net.log: 10.0.0.5") == "node-1.log, node-1.domain-1.log: address-1".replace(
         "domain-1", "domain-2"
     )
-    assert told("see Fabrikam at exn2.fabrikam.net") == "see domain-2 at node-2.domain-2"
+    assert redact_text("see Fabrikam at exn2.fabrikam.net") == "see domain-2 at node-2.domain-2"
 
 
 def test_a_pseudonym_is_nobody_s_name():
     """Where a machine is called as a pseudonym would be, the pseudonym has another number."""
-    assert told("node-1 is not exn1", "exn1", "node-1") == "node-3 is not node-2"
+    assert redact_text("node-1 is not exn1", "exn1", "node-1") == "node-3 is not node-2"
 
 
 @given(
@@ -144,10 +145,10 @@ def test_a_pseudonym_is_nobody_s_name():
 @example("İß", ["İ-", "ß"])
 def test_any_text_with_any_names_is_replaced_without_fault(text, names):
     """No name and no text breaks the replacement, and the same text gives the same again."""
-    assert told(text, *names) == told(text, *names)
+    assert redact_text(text, *names) == redact_text(text, *names)
 
 
-def test_secrets_and_accounts_are_blacked_out():
+def test_secrets_and_accounts_are_redacted():
     """Passwords, keys, tokens, mail addresses and accounts, as people type them."""
     for secret in (
         "password: Winter12",

@@ -1,4 +1,4 @@
-"""All courses that KB 810986 allows, explored exhaustively: what can never happen, and that every case can come to an end."""
+"""Exhaustively explores the paths that KB 810986 allows: what can never happen, and that every case can be closed."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_removal_is_never_requested_without_both_conditions():
     assert all(step.move.what != "require-removal-for-help" for steps in explored().steps.values() for step in steps)
 
 
-def test_a_referral_or_suggestion_has_its_ground():
+def test_a_referral_or_suggestion_has_a_reason():
     """A suggestion to remove follows trials without the issue; a referral follows these, a declined request, or the belief."""
     for state, steps in explored().steps.items():
         for step in steps:
@@ -56,7 +56,7 @@ def test_a_referral_or_suggestion_has_its_ground():
                 assert state.reproduction == "not-reproduced" or state.attribution == "shown" or declined
 
 
-def test_every_course_can_end_without_the_customer_giving_up():
+def test_every_path_can_end_without_the_customer_giving_up():
     """From every open state a case can come to be closed as resolved or referred."""
     steps = explored().steps
     ends = {state for state in steps if not state.is_open and state.end != "withdrawn"}
@@ -75,7 +75,7 @@ def test_every_course_can_end_without_the_customer_giving_up():
 
 
 def test_no_allowed_act_is_objected_to():
-    """Whatever the exploration lets a party do, the policy holds nothing against it: `rehearse`, `next` and `conduct` agree."""
+    """No action in the exploration is a compliance problem: `rehearse`, `next` and `conduct` agree."""
     for state, steps in explored().steps.items():
         for step in steps:
             if step.move.kind == "act":
@@ -103,8 +103,8 @@ def command_of(move: Move, number: int):
 
 @settings(max_examples=60)
 @given(st.lists(st.integers(0, 10_000), max_size=12))
-def test_every_course_of_the_model_is_a_course_of_a_case(choices):
-    """Recorded in a case, the moves of any allowed course lead to the states of the model, and no act is held against anybody."""
+def test_every_path_of_the_model_can_be_recorded_in_a_case(choices):
+    """Recording the moves of any allowed path gives the states of the model, without compliance problems."""
     log, state = opened(), explored().start
     for number, choice in enumerate(choices):
         steps = explored().steps[state]
@@ -119,7 +119,7 @@ def test_every_course_of_the_model_is_a_course_of_a_case(choices):
     assert [objected for objected in conduct(log, duties(), "2009-03-02") if objected.objection.kind != NOT_MET] == []
 
 
-def test_the_worst_and_the_best_end_are_known():
+def test_the_worst_and_the_best_outcome_are_known():
     """The ends come best first, each with a course that reaches it."""
     found = rehearse(duties())
 
@@ -128,7 +128,7 @@ def test_the_worst_and_the_best_end_are_known():
     assert {gap.kind for gap in found.gaps} == {"no one troubleshoots", "no primary liaison", "silent vendor"}
 
 
-def test_the_platforms_own_cluster_service_has_no_such_courses():
+def test_the_platforms_own_cluster_service_has_no_such_paths():
     """On the platform's own cluster service nobody may ask for its removal or refer to another vendor."""
     found = rehearse(duties(service="mscs"))
 
@@ -144,5 +144,5 @@ def test_a_picture_never_leads_back():
 
 
 def test_the_opening_of_a_case_is_the_start_of_the_model():
-    """A new case about an issue that is related to the workload has the state from which courses are explored."""
+    """A new case about an issue related to the application is in the start state of the exploration."""
     assert ledger_of(opened()).state == explored().start

@@ -1,4 +1,4 @@
-"""The worst ends of a rehearsal, with the customer's own duties done and left undone, and the stages that a picture shows."""
+"""The worst outcomes of a rehearsal, with and without the customer's duties fulfilled, and the stages of its diagram."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def closed_by_others(rehearsed):
     return [state for state in rehearsed.rehearsal.exploration.steps if not state.is_open and state.end != "withdrawn"]
 
 
-def test_no_end_is_worse_than_the_worst(mail):
+def test_no_outcome_is_worse_than_the_worst(mail):
     """Of all ends with the customer's duties done none is worse than `worst`, of all others none is worse than `neglectful`."""
     for dutiful, worst in ((True, mail.rehearsal.worst), (False, mail.rehearsal.neglectful)):
         ends = [end_of(state) for state in closed_by_others(mail) if (not left_undone(state, mail.duties)) is dutiful]
@@ -44,7 +44,7 @@ def test_a_customer_who_engages_the_vendor_is_not_left_alone(mail):
 
 
 def test_what_is_left_undone_is_a_duty_of_the_customer_that_applies(mail):
-    """Nothing is held against the customer that its clauses do not ask, or that it has done."""
+    """Only duties of the customer that apply and are unfulfilled are listed as not done."""
     applying = {duty.clause for duty in mail.duties if duty.applies is not FALSE and duty.clause.party == "customer"}
     for state in mail.rehearsal.exploration.steps:
         for clause in left_undone(state, mail.duties):
@@ -59,7 +59,7 @@ def test_a_case_whose_cluster_service_was_removed_is_not_closed_as_referred(mail
     }
 
 
-def test_every_move_is_drawn_or_told(mail):
+def test_every_move_is_drawn_or_listed(mail):
     """Each move of the exploration is an edge of the picture, or stands among what happens within stages; edges lead on, never back."""
     exploration = mail.rehearsal.exploration
     edges = picture(exploration)
@@ -71,7 +71,7 @@ def test_every_move_is_drawn_or_told(mail):
     assert {stage_of(state) for state in exploration.steps} == {"open", *(edge.target for edge in edges)}
 
 
-def test_a_course_passes_through_stages_that_edges_join(mail):
+def test_a_path_passes_through_stages_that_edges_join(mail):
     """The stages along any shortest course are joined by edges of the picture."""
     exploration = mail.rehearsal.exploration
     joined = {(edge.origin, edge.target) for edge in picture(exploration)}

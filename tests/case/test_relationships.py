@@ -47,7 +47,7 @@ def test_a_contract_that_nobody_named_is_missing_only_in_a_complete_list(contrac
     assert found(HEAD + contracts)["cluster-vendor"] == state
 
 
-def test_the_vendors_are_those_whose_product_is_there():
+def test_the_vendors_are_those_whose_product_is_deployed():
     """Windows' own cluster service has no vendor of its own; a virtual machine has one; hardware is under every cluster."""
     assert list(found("cluster: {service: mscs}\n")) == ["hardware-vendor"]
     assert list(found(HEAD + "nodes: [{virtual: true}]\n")) == ["cluster-vendor", "hardware-vendor", "hypervisor-vendor"]

@@ -47,7 +47,7 @@ def rehearsed(request, tmp_path_factory):
     return rehearsing.rehearse_evidence([file], Question(as_of=DAY, known=DAY), "microsoft")
 
 
-def test_the_arrows_are_the_ways_that_there_are(rehearsed):
+def test_the_arrows_are_exactly_the_possible_transitions(rehearsed):
     """Every way between two stages is an arrow, from the stage or from a group that it leaves wholly; and no arrow is more than that."""
     shown = diagram(rehearsed.rehearsal)
     drawn = {(stage, way.target, number) for way in shown.ways for stage in members(way.origin, shown.stages) for number in way.numbers}
@@ -79,7 +79,7 @@ def test_a_number_means_one_thing(rehearsed):
     assert all(way.by_clause == any(entries[number].clause for number in way.numbers) for way in shown.ways)
 
 
-def test_the_marked_course_leads_to_the_request(rehearsed):
+def test_the_highlighted_path_leads_to_the_request(rehearsed):
     """Where removal can be requested, the marked arrows lead from the first stage to that one; elsewhere nothing is marked."""
     shown = diagram(rehearsed.rehearsal)
     marked = [(way.origin, way.target) for way in shown.ways if way.marked]

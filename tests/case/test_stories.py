@@ -1,6 +1,6 @@
-"""Cases told as stories: the real command, step by step, with what it answers.
+"""Transcripts of complete cases, run step by step with the real command.
 
-A story is a text file in `tests/scenarios/cases`. Lines that begin with `# ` tell it; lines that begin with `$ supportable` are run, and
+A story is a text file in `tests/scenarios/cases`. Lines that begin with `# ` describe it; lines that begin with `$ supportable` are run, and
 what the command prints stands below, `[exit N]` after it where it is not 0. After each step that records something, lines that begin with
 `| ` say in short what `next` and `conduct` answer at that moment. `UPDATE_GOLDEN=1` rewrites the answers, for a reviewer to read.
 """
@@ -51,8 +51,8 @@ def _short(clause) -> str:
     return clause.id.partition(".")[2]
 
 
-def told(story: Path, typed, folder: Path) -> str:
-    """Run the commands of a story in a fresh folder and tell it again."""
+def replay(story: Path, typed, folder: Path) -> str:
+    """Run the commands of a story in a fresh folder and return the new transcript."""
     for file in FOLDER.iterdir():
         if file.suffix != ".txt":
             shutil.copy(file, folder)
@@ -83,9 +83,9 @@ def _case_of(arguments: list[str], answer: str) -> str:
 
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.stem)
-def test_the_story_is_told_as_it_was_reviewed(story, typed, tmp_path):
+def test_the_story_matches_its_transcript(story, typed, tmp_path):
     """Every step of the story is answered byte for byte as it was reviewed."""
-    text = told(story, typed, tmp_path)
+    text = replay(story, typed, tmp_path)
     if os.environ.get("UPDATE_GOLDEN"):
         story.write_text(text)
 
@@ -101,7 +101,7 @@ def test_the_story_is_the_same_on_postgresql(name, typed, server, tmp_path, monk
     story = FOLDER / f"{name}.txt"
     monkeypatch.setenv("SUPPORTABLE_STORE", server.new_database())
 
-    assert re.sub(r"postgresql://\S+(?=: )", ".../cases.sqlite", told(story, typed, tmp_path)) == story.read_text()
+    assert re.sub(r"postgresql://\S+(?=: )", ".../cases.sqlite", replay(story, typed, tmp_path)) == story.read_text()
     for case in json.loads(typed("case list --format json").stdout)["cases"]:
         assert typed(f"case verify {case['id']}").returncode == 0
 

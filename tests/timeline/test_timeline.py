@@ -38,7 +38,7 @@ VOICE = SCENARIOS / "timelines" / "exchange-2010-unified-messaging-in-a-virtual-
 
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.name)
-def test_the_story_is_told_as_it_was_reviewed(story, monkeypatch, capsys):
+def test_the_story_matches_its_transcript(story, monkeypatch, capsys):
     """The timeline of the scenario comes out byte for byte as it was reviewed, in lines of at most 80 columns."""
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
@@ -54,7 +54,7 @@ def test_the_story_is_told_as_it_was_reviewed(story, monkeypatch, capsys):
 
 @pytest.mark.parametrize("name", ["waivers", "exchange-2016-on-its-last-day", "sql-server-on-vsphere-windows"])
 @pytest.mark.parametrize("known", [EACH_DAY, "2026-11-25"])
-def test_each_day_is_told_as_check_judges_it(name, known):
+def test_each_date_agrees_with_check(name, known):
     """By the packs that ship, a timeline says of a day what `check` for that day says: on days of turns, beside them, and anywhere."""
     evidence = SCENARIOS / name / "evidence"
     found = make.timeline_of([evidence], Question(as_of="2026-11-25", known=known, cache=CACHE))
@@ -166,7 +166,7 @@ def test_what_came_from_evidence_is_never_markup(tmp_path):
         (["-o", "nowhere/out.html"], 1, ["cannot be written"]),
     ],
 )
-def test_wrong_use_is_told_in_a_sentence_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
+def test_wrong_use_is_reported_in_a_sentence_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
     """Wrong use exits with its code, says what is wrong and what to do, and writes nothing."""
     monkeypatch.chdir(tmp_path)
     assert main(["timeline", str(VOICE), *arguments]) == code

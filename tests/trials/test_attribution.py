@@ -208,7 +208,7 @@ def test_each_configuration_is_decided_at_its_own_level():
         (NAMES, bool, (frozenset(),), "the reference environment itself is marked as impossible to build: it is listed as impossible"),
     ],
 )
-def test_where_there_is_nothing_to_attribute_it_is_said(names, shows, impossible, sentence):
+def test_a_search_that_cannot_find_a_cause_explains_why(names, shows, impossible, sentence):
     """A contradiction ends the search with its sentence and no causes."""
     step = run(names, shows, impossible)
 
@@ -225,7 +225,7 @@ def test_a_step_says_what_it_asks_and_how_many_trials_that_takes():
 
 
 def test_what_cannot_be_meant_is_refused():
-    """A trial of an unknown component and a component named twice are told, with what is meant."""
+    """An unknown or duplicate component is rejected with a hint."""
     with pytest.raises(
         UsageError, match="a trial names component `clustr`, which is not among the differences\nhint: did you mean `cluster`"
     ):

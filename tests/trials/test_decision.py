@@ -47,7 +47,7 @@ def most(risk: float, cases: int) -> float:
 
 
 @pytest.mark.parametrize("goal", GOALS)
-def test_both_risks_are_kept_by_whoever_looks_after_every_trial(goal):
+def test_both_risks_hold_when_checked_after_every_trial(goal):
     """At and below the background "reproduced" is said at most in beta of the cases, at and above the rate "not reproduced" in alpha."""
     trials = 5 * plan(goal).fixed_trials
     wrong_shown = {
@@ -206,7 +206,7 @@ def test_the_fixed_size_is_the_smallest_that_keeps_both_risks(goal):
 
 
 @pytest.mark.parametrize("goal", [Goal(0.7, 0.2, 0.2, 0.1), Goal(0.5, 0.25, 0.1, 0.1), Goal(0.4, 0.3, 0.3)])
-def test_expected_trials_are_the_mean_over_all_courses(goal):
+def test_expected_trials_are_the_mean_over_all_sequences(goal):
     """Following every course of trials while it is undecided, and adding up their probabilities, gives the planned mean."""
     for true, expected in zip((goal.background, goal.rate), plan(goal).expected, strict=True):
         courses, mean = {(): 1.0}, 0.0
@@ -315,7 +315,7 @@ def test_more_trials_of_the_same_share_bring_the_bounds_together():
     assert widths[2] < 0.1
 
 
-def test_a_series_that_speaks_for_both_sides_is_said_to_be_contested():
+def test_a_series_that_supports_both_results_is_contested():
     """An appearance after "not reproduced" does not change the decision, and is not hidden either."""
     found = decide(["not-appeared"] * 29 + ["appeared"], Goal(rate=0.1))
 
@@ -383,7 +383,7 @@ def test_two_environments_are_compared_in_words_that_name_both():
     assert all(("undecided" in words) == ("undecided" in pair) for pair, words in said.items())
 
 
-def test_more_often_is_rarely_said_of_equal_rates():
+def test_more_often_is_rarely_true_for_equal_rates():
     """With the same rate in both environments it is said, after any number of trials, in at most alpha + beta of the cases."""
     goal, cases, said = Goal(rate=0.3, alpha=0.1, beta=0.1, background=0.05), 300, 0
     random = Random(11)

@@ -1,4 +1,4 @@
-"""What a run keeps: outputs without secrets and in bounded size, and a journal that no crash and no stranger spoils unseen."""
+"""The output of a run: redacted, bounded in size, and in a journal that survives crashes and detects invalid lines."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def kept(lab, name: str) -> str:
     return (lab.out / "trials" / "0001-a" / name).read_text()
 
 
-def test_every_output_is_kept_with_its_hash(lab):
+def test_every_output_is_saved_with_its_hash(lab):
     """Both outputs of each step, and how each command ended; the hash in the journal is that of the file."""
     lab.write({"a": {"set_up": "echo one", "trigger": "echo two >&2", "probe": "printf '\\377 three'; exit 1", "tear_down": "true"}})
     (trial,) = performed(lab, enough=1)
@@ -36,7 +36,7 @@ def test_every_output_is_kept_with_its_hash(lab):
     assert changed_evidence(lab.out, (trial,)) == (trial.evidence[0].file, trial.evidence[1].file)
 
 
-def test_no_secret_reaches_what_is_kept(lab):
+def test_no_secret_reaches_the_output_folder(lab):
     """Passwords, tokens and mail addresses in outputs, and the values of secret variables anywhere, are not on the disk."""
     lab.write(
         {
@@ -87,7 +87,7 @@ def test_a_torn_last_line_is_dropped_and_the_trial_performed_again(lab):
         assert [json.loads(line)["number"] for line in path.read_text().splitlines() if '"trial"' in line] == [1, 2, 3]
 
 
-def test_a_run_that_never_wrote_its_first_line_begins_anew(lab):
+def test_a_run_that_never_wrote_its_first_line_starts_again(lab):
     """A journal without one whole line is a new journal."""
     lab.write(PLAIN)
     lab.out.mkdir()
@@ -134,7 +134,7 @@ def test_a_changed_lab_file_is_refused(lab):
         (lambda lines: [*lines[:-1], b"\xff\xfe"], "invalid journal entry"),
     ],
 )
-def test_a_journal_that_somebody_changed_is_told_and_left_as_it_is(lab, change, part):
+def test_a_journal_that_is_invalid_is_reported_and_not_modified(lab, change, part):
     """A whole line that is not what was written gives a sentence with its place; nothing is skipped, run or written."""
     lab.write(PLAIN)
     performed(lab)
@@ -148,7 +148,7 @@ def test_a_journal_that_somebody_changed_is_told_and_left_as_it_is(lab, change, 
 
 
 def test_a_folder_with_other_things_in_it_is_refused(lab):
-    """The output folder is new, empty, or that of this lab; a file in its place is told."""
+    """The output folder must be new, empty or that of this lab. A file in its place is reported."""
     lab.write(PLAIN)
     lab.out.mkdir()
     (lab.out / "thesis.txt").write_text("dear")

@@ -74,7 +74,7 @@ def test_a_lab_file_is_read_whole(tmp_path):
         ("", "lab.yaml", "a lab file must be a mapping"),
     ],
 )
-def test_a_mistake_is_named_with_its_place_and_what_to_do(text, place, part, tmp_path):
+def test_a_mistake_is_reported_with_its_location_and_what_to_do(text, place, part, tmp_path):
     """Each mistake gives a problem with file, line, column and a hint; a mistyped key may also be missing."""
     found = problems(tmp_path, text)
 
@@ -83,7 +83,7 @@ def test_a_mistake_is_named_with_its_place_and_what_to_do(text, place, part, tmp
     assert all("\nhint: " in problem for problem in found)
 
 
-def test_all_mistakes_are_told_at_once(tmp_path):
+def test_all_mistakes_are_reported_at_once(tmp_path):
     """Eight mistakes in a file give eight problems."""
     text = (
         "lab: x\nseed: y\ntrials: 3\ngoal: {rate: 2, alpha: 0.05, beta: 0.05}\nenvironments:\n"
@@ -106,7 +106,7 @@ def test_a_deployment_that_cannot_be_read_is_a_problem(tmp_path):
         assert f"`{name}`" in found
 
 
-def test_a_lab_file_that_is_not_there_is_one_sentence(tmp_path):
+def test_a_lab_file_that_does_not_exist_is_one_sentence(tmp_path):
     """A missing file, and a folder, give a problem and no traceback."""
     for path in (tmp_path / "no.yaml", tmp_path):
         with pytest.raises(LabError, match="the lab file cannot be read"):

@@ -107,7 +107,7 @@ def test_a_killed_run_leaves_no_command_on_the_host(host, lab):
     assert lab.log == ["down a 1", "down a 1", "down a 2", "down a 3"]
 
 
-def test_a_host_that_cannot_be_reached_and_a_folder_that_is_not_there_are_no_outcome(host, lab):
+def test_an_unreachable_host_and_a_missing_folder_give_no_outcome(host, lab):
     """Neither says anything about the issue; the reason says which it was, and what `ssh` said is kept."""
     lab.write({"a": {"host": "nobody@127.0.0.1", "trigger": "true", "probe": "exit 0"}})
     (trial,) = performed(lab, enough=1)

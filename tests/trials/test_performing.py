@@ -123,7 +123,7 @@ def test_what_is_left_in_the_background_stays_and_does_not_hold_the_run_up(lab):
     assert (lab.out / "trials/0001-subject/set_up.stdout.txt").read_text() == "started\n"
 
 
-def test_a_set_up_that_fails_three_times_leaves_the_environment_alone(lab):
+def test_a_set_up_that_fails_three_times_skips_the_environment(lab):
     """Each failure is a trial without outcome that says why; neither trigger nor probe runs; the other environment goes on."""
     lab.write(
         {
@@ -160,7 +160,7 @@ def test_a_start_that_fails_is_undone_each_time(lab):
     assert [line.split()[0] for line in lab.log] == ["up", "stop"] * 3
 
 
-def test_a_tear_down_that_fails_is_told_and_keeps_the_outcome(lab):
+def test_a_tear_down_that_fails_is_reported_and_keeps_the_outcome(lab):
     """The outcome stands, the next trial may not begin clean, and three in a row end it."""
     lab.write({"a": {"trigger": "true", "probe": "exit 1", "tear_down": "exit 9"}})
     progress = []
@@ -255,7 +255,7 @@ def test_a_run_killed_at_any_moment_goes_on_and_gives_every_trial_once(lab):
 
 
 def test_one_folder_has_one_run_at_a_time(lab):
-    """A second run in the same folder is told to wait, and writes nothing."""
+    """A second run in the same folder is rejected and writes nothing."""
     lab.write({"a": {"trigger": "touch begun; sleep 5", "probe": "exit 1"}})
     process = lab.start(enough=1)
     while not (lab.folder / "begun").exists():

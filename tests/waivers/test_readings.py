@@ -62,7 +62,7 @@ def test_the_deployment_judged_again_by_the_edited_pack_reaches_the_level(pack, 
 
 @settings(max_examples=30)
 @given(yielding_packs(), deployments(), LEVELS)
-def test_readings_stand_cheapest_first_and_the_waiver_last(pack, deployment, level):
+def test_readings_are_listed_cheapest_first_and_the_waiver_last(pack, deployment, level):
     """Fewer edits come first, then what is asked before whom it is asked of; the last reading, and only it, waives the whole clause."""
     for point in other_readings(deployment, [compile_pack(pack)], level):
         for blocker in point.in_the_way:

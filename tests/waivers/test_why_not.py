@@ -34,7 +34,7 @@ def asked(capsys, *arguments: object) -> tuple[int, str, str]:
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_the_story_is_told_as_it_was_reviewed(name, monkeypatch, capsys):
+def test_the_story_matches_its_transcript(name, monkeypatch, capsys):
     """The other readings, in lines of at most 80 columns, and the letter come out byte for byte as they were reviewed."""
     story = SCENARIOS / name
     monkeypatch.setenv("COLUMNS", "80")
@@ -108,7 +108,7 @@ def test_the_filled_skeleton_is_read_and_counts(level, reached, headline, capsys
     assert f"`{clause}` is already waived for `contoso-2019` until 2027-12-31+01:00: letter R-1" in complaint
 
 
-def test_a_skeleton_with_blanks_is_refused(capsys, tmp_path):
+def test_a_skeleton_with_placeholders_is_refused(capsys, tmp_path):
     """The file of the letter as it is, which nobody has granted, is an error for each of its blanks."""
     _, letter, _ = asked(capsys, "waiver", "request", STORIES[FENCING.name], FENCING / "evidence", *days(FENCING))
     (skeleton,) = re.findall(r"```yaml\n(.*?)```", letter, re.S)
@@ -120,7 +120,7 @@ def test_a_skeleton_with_blanks_is_refused(capsys, tmp_path):
 
 
 def test_the_letter_has_the_facts_of_its_clause_and_no_others(capsys, tmp_path):
-    """What the clause does not read is not told the issuer; what else is in the way is told the user, and not in the letter."""
+    """The letter omits facts that the rule does not use. Other blocking rules are reported to the user only."""
     to = tmp_path / "letter.md"
     code, out, complaint = asked(
         capsys, "waiver", "request", "article-2881341.fencing-enabled", FENCING / "evidence", *days(FENCING), "-o", to
@@ -157,7 +157,7 @@ def test_words_of_the_evidence_are_no_markup_of_the_letter(capsys, tmp_path):
 
 
 def test_a_level_that_is_met_is_one_sentence(capsys):
-    """Where every issuer that speaks is at the level, no clause is in the way, and the exit code is that of success."""
+    """If every applicable vendor already gives the level, no rule blocks it and the exit code is 0."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware"
     code, out, _ = asked(capsys, "explain", "--why-not", "full", story / "evidence", *days(story))
 
@@ -165,7 +165,7 @@ def test_a_level_that_is_met_is_one_sentence(capsys):
     assert "every applicable vendor already gives full support: no rule blocks it" in out
 
 
-def test_documents_that_say_nothing_stand_in_nobodys_way(capsys, tmp_path):
+def test_a_deployment_that_is_not_covered_has_no_blocking_rules(capsys, tmp_path):
     """A deployment about which no document speaks has nothing to negotiate; the exit code says that nothing was judged."""
     file = tmp_path / "d.yaml"
     file.write_text("deployment: one\nworkload: {product: other}\ncluster: {service: none}\nnodes: none\ncontracts: none\n")
