@@ -31,9 +31,9 @@ def test_a_reader_without_a_real_sample_says_so_itself():
         reader = open_reader(module)
         words = " ".join((reader.__doc__ or "").split())
         if ROWS[reader.READER.name][2] == "documentation":
-            assert re.search(r"[Nn]o sample|no file of a real", words), module
+            assert re.search(r"No sample", words), module
         elif ROWS[reader.READER.name][2].startswith("real"):
-            assert "no sample was at hand" not in words, module
+            assert "No sample was available" not in words, module
 
 
 def test_what_is_not_read_of_the_real_evidence_is_what_the_page_says(shared):

@@ -1,7 +1,6 @@
-"""Members of a bundle -> a tar, a zip or a folder that is written whole or not at all.
+"""Writes a bundle atomically as a tar file, a zip file or a folder.
 
-In: names and bytes, and the place. Out: the place with everything in it, which only its owner can read. Nothing that is there is replaced:
-a bundle is evidence.
+The bundle is readable only by its owner. Existing files are never overwritten, because they may be evidence.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ _ENDINGS = {".tar.gz": "tar", ".tgz": "tar", ".zip": "zip"}
 
 
 def form_of(place: str) -> str:
-    """Return what a place is to become: `tar`, `zip` or `folder`; raise `UsageError` for an ending that says none of them.
+    """Return the bundle format for a path: `tar`, `zip` or `folder`. Raise `UsageError` for any other extension.
 
     >>> form_of("a.tar.gz"), form_of("evidence/")
     ('tar', 'folder')
@@ -41,7 +40,7 @@ def form_of(place: str) -> str:
 
 
 def check_place(place: str) -> None:
-    """Refuse a place where a bundle cannot or must not be written, before anything is collected."""
+    """Raise `UsageError` if a bundle cannot or must not be written to this path. Call this before collecting."""
     path = Path(place)
     if form_of(place) != "folder":
         check_places([path], replace=False)
@@ -52,7 +51,7 @@ def check_place(place: str) -> None:
 
 
 def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
-    """Write a bundle, an archive with everything below `folder`; raise `SupportableError` when it cannot be, and then nothing is there."""
+    """Write a bundle; in an archive, all members go under `folder`. On failure, write nothing and raise `SupportableError`."""
     form = form_of(place)
     check_place(place)
     if form == "folder":
@@ -86,7 +85,7 @@ def _zip(members: Members, when: float) -> bytes:
 
 
 def _save_folder(path: Path, members: Members) -> None:
-    """Write beside the place first; the folder appears with everything in it."""
+    """Write to a temporary folder and rename it, so that the bundle appears complete."""
     beside = path.absolute().with_name(f".{path.absolute().name}.{os.getpid()}")
     try:
         beside.mkdir(0o700)
@@ -98,7 +97,7 @@ def _save_folder(path: Path, members: Members) -> None:
                 opened.write(data)
                 opened.flush()
                 os.fsync(opened.fileno())
-        # A rename takes the place of an empty folder, and of nothing else.
+        # A rename can replace only an empty folder.
         beside.rename(path)
     except BaseException as error:
         with suppress(OSError):

@@ -1,7 +1,7 @@
-"""Bundles of evidence: a file, a directory, a zip or a tar in; one `Member` (name, bytes) at a time out.
+"""Iterates over the files in a path, which can be a file, a directory, a zip archive or a tar archive.
 
-Everything that is not read comes out as `Unopened` with the reason, so that nobody takes what was skipped for what was clean.
-Nothing happens before the first step of the iteration, and nothing is ever written.
+Every skipped file is yielded as `Unopened` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and nothing
+is written.
 """
 
 from __future__ import annotations
@@ -35,16 +35,16 @@ from supportable.evidence.members import (
 __all__ = ["Member", "Unopened", "open_bundle", "open_files"]
 
 _LINK = "a symbolic link, which is not followed"
-# A pipe without a writer would block for ever, and a file may be replaced by a link after it was looked at.
+# Opening a pipe without a writer would block forever, and a file can be replaced by a link after it was checked.
 _FLAGS = os.O_RDONLY | getattr(os, "O_NONBLOCK", 0) | getattr(os, "O_CLOEXEC", 0) | getattr(os, "O_BINARY", 0) | getattr(os, "O_NOCTTY", 0)
 _NOFOLLOW = getattr(os, "O_NOFOLLOW", 0)
 
 
 def open_bundle(path: Path) -> Iterator[Member | Unopened]:
-    """Yield each file that `path` holds, or why it was not read, ordered by name (a compressed tar: in its own order).
+    """Yield each file in `path`, or why it was not read, in name order (archive order for a compressed tar).
 
-    Only what makes `path` itself useless is raised: `UsageError` when it is missing or is neither a file nor a directory,
-    `EvidenceError` when it cannot be opened.
+    Only problems with `path` itself are raised: `UsageError` if it is missing or is neither a file nor a directory, and `EvidenceError` if
+    it cannot be opened.
     """
     where, quota = os.fspath(path), Quota()
     try:
@@ -71,7 +71,7 @@ def open_bundle(path: Path) -> Iterator[Member | Unopened]:
 
 
 def open_files(files: Iterable[tuple[str, bytes]], bytes_max: int | None = None) -> Iterator[Member | Unopened]:
-    """Yield each of these files, given by name and bytes, as `open_bundle` yields those of a directory; no file system is asked."""
+    """Like `open_bundle`, but for in-memory files given as names and bytes."""
     quota = Quota(bytes_max)
     for name, data in files:
         if quota.admits(name):
@@ -86,10 +86,10 @@ def _basename(path: Path) -> str:
 
 
 def _listed(where: str) -> tuple[list[str], int]:
-    """List a directory by name; return as many names as are worth remembering, for it may hold millions, and how many were left."""
+    """Return the first names of a directory in reading order, and how many were omitted. A directory can hold millions of entries."""
     kept: list[str] = []
     left = 0
-    # One more than can be read, so that a directory that is full to the limit is told from one that holds more.
+    # One more than the limit, to distinguish a directory that is exactly at the limit from one that exceeds it.
     most = entries_max()
     with os.scandir(where) as listing:
         for entry in listing:
@@ -127,7 +127,7 @@ def _directory(where: str, listed: tuple[list[str], int], name: str, quota: Quot
 
 
 def _entry(where: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[Member | Unopened]:
-    """Yield what one entry of a directory holds; a link or a special file is never opened."""
+    """Yield the contents of one directory entry. Links and special files are never opened."""
     if not quota.admits(name):
         return
     if stat.S_ISLNK(status.st_mode):
@@ -146,7 +146,7 @@ def _entry(where: str, status: os.stat_result, name: str, quota: Quota) -> Itera
 
 
 def _opened(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
-    """Open the file that was seen; raise `Refused` when something else has taken its place."""
+    """Open a file that was already checked with `stat`. Raise `Refused` if it has been replaced since."""
     file = os.fdopen(os.open(where, flags), "rb")
     status = os.fstat(file.fileno())
     if not stat.S_ISREG(status.st_mode) or not os.path.samestat(status, seen):
@@ -158,7 +158,7 @@ def _opened(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
 def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     with file:
         try:
-            # The files of /proc cannot be measured by going to their end.
+            # Seeking to the end does not give the size of files in /proc.
             size = len(file.getbuffer()) if isinstance(file, BytesIO) else os.fstat(file.fileno()).st_size
             kind = kind_of(file.read(512))
             file.seek(0)
@@ -170,7 +170,7 @@ def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened
         elif size > BYTES_MAX:
             yield Unopened(name, f"it is {size_text(size)}; archives over {size_text(BYTES_MAX)} are not opened")
         elif kind == "zip":
-            # Most runs read one small file, and must not wait for what only archives need.
+            # Imported lazily: most runs read one small file and need no archive support.
             from supportable.evidence.zips import zip_members
 
             yield from zip_members(file, name, quota)
@@ -187,7 +187,7 @@ def _plain(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unope
         if size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
             return too_big(name, size, file.read(BEGINNING_BYTES))
-        # The size is only a promise: a log grows, and the files of /proc all claim to be empty.
+        # The reported size is unreliable: logs grow, and files in /proc report a size of 0.
         data = file.read(size + 1)
         if len(data) > size:
             data += file.read(FILE_BYTES_MAX + 1 - len(data))

@@ -1,7 +1,6 @@
-"""The use case of collecting: a machine in, one bundle with a manifest out.
+"""Implements `supportable collect`: gathers evidence on this machine and writes a bundle with a manifest.
 
-In: where the bundle is to be, what the environment says, the moment. Out: the manifest, and whether a cluster service was found. Everything
-is asked before anything is written, so a collection that is stopped leaves nothing.
+All items are collected before anything is written, so an interrupted run leaves no bundle.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from supportable.evidence.manifest import MANIFEST, ItemToCollect, Manifest, wri
 
 
 class Collection(NamedTuple):
-    """What was collected, where the bundle is, and whether anything in it shows a cluster service."""
+    """The manifest, the bundle's path, and whether a cluster service was found."""
 
     manifest: Manifest
     place: str
@@ -41,9 +40,9 @@ def collect(
     *,
     login: bool = False,
 ) -> Collection:
-    """Ask this machine everything in the table and write the bundle to `place`; `when` and `stamp` are the same moment.
+    """Collect all items on this machine and write the bundle to `place`.
 
-    Only with `login` does it log in to databases.
+    `when` and `stamp` are the same time, as seconds and as text. Databases are queried only with `login`.
     """
     check_place(place)
     found = list(fetch(items, around(environment, limit_s, root, login=login), lambda: False, told))
@@ -64,7 +63,7 @@ def collect(
 
 
 def asked(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:
-    """Return the table of what is collected."""
+    """Return the descriptions of the items to collect."""
     return tuple(
         ItemToCollect(
             name=item.name,
@@ -80,7 +79,7 @@ def asked(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:
 
 
 def report(collection: Collection, form: str, width: int, is_root: bool) -> str:
-    """Return what was collected and what was not, as text or JSON."""
+    """Return the summary of a collection as text or JSON."""
     from supportable.evidence import collection_report as reports
 
     if form == "json":
@@ -89,7 +88,7 @@ def report(collection: Collection, form: str, width: int, is_root: bool) -> str:
 
 
 def table(form: str, width: int) -> str:
-    """Return the table of what is collected, as text or JSON."""
+    """Return the list of items to collect as text or JSON."""
     from supportable.evidence import collection_report as reports
 
     return reports.render_table_json(asked()) if form == "json" else reports.render_table(asked(), width)

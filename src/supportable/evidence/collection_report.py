@@ -1,4 +1,4 @@
-"""A collection, or the table of what is collected -> text or JSON: what is in the bundle, what is not and why, and what to do about it."""
+"""Renders the summary of a collection, and the list of items to collect, as text or JSON."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _TO_DO = {
 
 
 def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: int) -> str:
-    """Return what was collected as text."""
+    """Return the summary of a collection as text."""
     kept = manifest.kept
     size, redacted = sum(entry.size for entry in kept), sum(entry.redacted for entry in kept)
     known = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
@@ -64,13 +64,13 @@ def _size(count: int) -> str:
 
 
 def render_json(manifest: Manifest, place: str) -> str:
-    """Return what was collected as JSON: the manifest, and where the bundle is."""
+    """Return the manifest and the bundle's path as JSON."""
     whole = plain(manifest)
     return json.dumps({**whole, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
 
 
 def render_table(asked: Sequence[ItemToCollect], width: int) -> str:
-    """Return the table of what is collected as text."""
+    """Return the list of items to collect as text."""
     about = (
         "Each item lists its commands or files, which are tried in order until one succeeds, with their purpose and time limit. All"
         " commands are read-only. Passwords, keys, tokens, logins and email addresses are redacted before anything is saved."
@@ -91,6 +91,6 @@ def render_table(asked: Sequence[ItemToCollect], width: int) -> str:
 
 
 def render_table_json(asked: Sequence[ItemToCollect]) -> str:
-    """Return the table of what is collected as JSON."""
+    """Return the list of items to collect as JSON."""
     rows = [item._asdict() for item in asked]
     return json.dumps({"schema": "supportable/collected-items/1", "items": rows}, indent=2, ensure_ascii=False) + "\n"

@@ -1,4 +1,4 @@
-"""A deployment's facts, or the catalogue of fields -> text or JSON: every value with its source, every gap with how to fill it."""
+"""Renders a deployment's facts as text or JSON: each value with its sources, and each unknown field with how to find it."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from supportable.pages.words import filled, printable
 def render(
     deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int, silent: tuple[str, ...] = ()
 ) -> str:
-    """Return every fact of a deployment, those of the items of its listings below them."""
+    """Return all facts of a deployment as text, followed by the facts of each listing's items."""
     lines = [printable(deployment.name), ""]
     top = [name for name in FIELDS if FIELDS[name].listing is None]
     lines += _known(deployment.facts, [*top, *topics_in(deployment.facts)], "")

@@ -1,7 +1,4 @@
-"""The catalogue of fields as text, JSON and the page `docs/fields.md`: what each means, the names people use, and how to get it.
-
-In: words to look for, or none. Out: the fields that have them in their name, meaning, values or names.
-"""
+"""Renders the field catalogue as text, as JSON and as `docs/fields.md`, optionally filtered by search words."""
 
 from __future__ import annotations
 
@@ -20,7 +17,7 @@ _NAMES_SHOWN = 3
 
 
 def fields_with(words: Sequence[str]) -> list[Field]:
-    """Return the fields that have all these words somewhere, every field for no words; raise `UsageError` where none has."""
+    """Return the fields that match all the words, or all fields if there are no words. Raise `UsageError` if none matches."""
     wanted = [joined(word) for word in words]
     found = [field for field in FIELDS.values() if all(word in _text_of(field) for word in wanted)] if wanted else list(FIELDS.values())
     if not found:

@@ -1,7 +1,7 @@
-"""What a reader finds that is a fact only in the light of the other evidence, and the step that decides it once all files are read.
+"""Resolves hints: findings that become facts only in combination with other evidence.
 
-An installed package is not the cluster's application where the cluster runs another, and the disks in SBD's configuration mean nothing
-unless SBD is in use. No reader can know that from its own file.
+An installed package is not the cluster's application if the cluster runs another one, and the disks in the SBD configuration matter only if
+SBD is in use. A reader cannot know this from its own file, so hints are resolved after all files are read.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ _Products = frozenset[object]
 
 
 def settled(found: Iterable[Found]) -> list[Found]:
-    """Return what was found, with each hint either made an observation or left out, and without what a better source outranks."""
+    """Convert each hint to an observation or drop it, and drop findings that a better source overrides."""
     found = list(found)
     if any(entry.field in _OF_MACHINES for entry in found if type(entry) is Observation) or any(
         entry.field == "nodes" for entry in found if type(entry) is Hint
     ):
-        # Imported here because the outputs of a cluster have none of these, and the command must start fast.
+        # Imported lazily for fast startup: the outputs of a cluster have none of these.
         from supportable.evidence.machine_conflicts import with_member_names, without_conflicts
 
         found = without_conflicts(with_member_names(found))
@@ -46,10 +46,10 @@ def _decided(found: Sequence[Found]) -> list[Found]:
     def fits(hint: Hint) -> bool:
         if hint.needs is not None and reported.get(hint.needs[0]) != {hint.needs[1]}:
             return False
-        # With two applications, the topology of one and the release of the other would make a system that nobody runs.
+        # With two applications, combining one's topology with the other's release would describe a system that does not exist.
         return not hint.applications or (bool(products) and products <= set(hint.applications))
 
-    # A package that is part of another cluster service than the one in use says nothing of this cluster's version either.
+    # A package of a cluster service that is not in use does not give this cluster's version either.
     overruled = {hint.source for hint in hints if hint.field == _SERVICE and reported.get(_SERVICE, {hint.value}) != {hint.value}}
     firm = {*reported, *(hint.field for hint in hints if hint.rank != INSTALLED and fits(hint))}
 
@@ -65,7 +65,7 @@ def _decided(found: Sequence[Found]) -> list[Found]:
 
 
 def _applications(hints: Sequence[Hint], stated: _Products) -> set[_Products]:
-    """Return the applications of the cluster, each as the products that it may be. A stated product chooses among those that run."""
+    """Return the cluster's applications, each as a set of candidate products. A stated product selects among those running."""
 
     def shown(rank: int) -> set[_Products]:
         return {frozenset(hint.applications) for hint in hints if hint.rank == rank}
@@ -76,7 +76,7 @@ def _applications(hints: Sequence[Hint], stated: _Products) -> set[_Products]:
     secondary = shown(SECONDARY)
     if not running and not secondary:
         return installed
-    # Where the resources and the packages do not agree, neither is believed: the application may run beside the cluster.
+    # If resources and packages disagree, neither is used: the installed application may run outside the cluster.
     running = running or secondary - ({frozenset({NO_RULES})} if installed else set())
     certain = [application for application in running if len(application) == 1]
     return {_narrowed(application, certain) or _narrowed(application, installed) or application for application in running if application}

@@ -1,7 +1,7 @@
-"""Files of one path as they are read -> which of them no longer match the manifest beside them, and what was never gathered.
+"""Verifies the files of a bundle against its manifest and reports the items that were not collected.
 
-In: each file with what the readers found in it. Out: what still counts. A bundle begins with its manifest, so only its files are hashed;
-where somebody packed one again and the manifest comes later, the files before it are read once more, and what was found in them is dropped.
+A bundle starts with its manifest, so only files in bundles are hashed. If a repacked bundle has its manifest later, the earlier files are
+read a second time. Findings from files that do not match are discarded.
 """
 
 from __future__ import annotations
@@ -13,11 +13,11 @@ from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Collected, Unread
 
 FOLDERS = ("commands/", "files/")
-"""The folders of a bundle that hold only what `collect` put there."""
+"""The bundle folders that may contain only files written by `collect`."""
 
 
 class Seals:
-    """The manifests that one path holds, and the hashes of their files; `again` opens the path once more."""
+    """Tracks the manifests in one path and the hashes of their files. `again` reopens the path."""
 
     def __init__(self, again: Callable[[], Iterable[Member | Unopened]]) -> None:
         self._again = again
@@ -26,7 +26,7 @@ class Seals:
         self._digests: dict[str, str] = {}
 
     def see(self, member: Member, found: Iterable[Found]) -> None:
-        """Remember a file: its hash, where a manifest that was seen before speaks of it."""
+        """Record a file, and hash it if it is in the folder of a manifest seen so far."""
         self._manifests += [entry for entry in found if isinstance(entry, Collected)]
         if self._belongs(member.name):
             self._digests[member.name] = _sha256(member.data)
@@ -39,10 +39,10 @@ class Seals:
     def settle(
         self, found: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[Unread]
     ) -> tuple[list[Found], list[tuple[str, str]], list[Unread]]:
-        """Return what was found, read and not read without the files that do not match their manifest, which are then not read."""
+        """Return the findings, read files and unread files, with files that fail verification moved to the unread ones."""
         if not self._manifests:
             return list(found), list(read), list(unread)
-        # Imported here because most runs read no bundle with a manifest.
+        # Imported lazily: most runs read no bundle with a manifest.
         from supportable.evidence.readers.understood import of_a_part
 
         if any(self._belongs(name) for name in self._early):
@@ -56,7 +56,7 @@ class Seals:
         broken = {file: reason for manifest in self._manifests for file, reason in mismatches(manifest, self._digests).items()}
         left = [Unread(*pair) for manifest in self._manifests for pair in manifest.lacking]
         left += [Unread(file, reason) for file, reason in broken.items() if file in self._digests or file not in reported]
-        # Of what was not collected there is no file, so that one which is there lacks a part.
+        # Failed items have no file, so an item that is both reported as lacking and present is incomplete.
         partial = {file for manifest in self._manifests for file, _ in manifest.lacking if file in self._digests}
         return (
             [
@@ -71,9 +71,9 @@ class Seals:
 
 
 def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
-    """Return the files that do not match a manifest, each with the reason; `digests` has the hashes of files by name.
+    """Return the files that do not match a manifest, with reasons. `digests` holds the actual hashes by file name.
 
-    A file beside the manifest that it does not name may be a user's own; one in the folders of `collect` may not.
+    Unlisted files are allowed next to the manifest, but not in `FOLDERS`.
     """
     inside, file = _inside(manifest), manifest.source.file
     named = {f"{inside}{name}": digest for name, digest in manifest.kept}
@@ -94,7 +94,7 @@ def _inside(manifest: Collected) -> str:
 
 
 def _sha256(data: bytes) -> str:
-    # Imported here because most runs read no bundle with a manifest, and importing it takes 4 ms of every start.
+    # Imported lazily: most runs read no bundle with a manifest, and importing it takes 4 ms of every start.
     from hashlib import sha256
 
     return sha256(data).hexdigest()

@@ -1,6 +1,7 @@
-"""One file -> what its readers find in it: as a whole, in its parts, output by output, or at a second reading of a pasted text.
+"""Finds the readers for one file and runs them.
 
-Facts always cite the line of the file that the user has.
+A file is read as a whole, section by section, or output by output. Pasted text may be read again after clean-up. Facts always cite the line
+numbers of the original file.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ if TYPE_CHECKING:
     from supportable.evidence.readers.parts import Part
     from supportable.evidence.sessions import Output
 
-# What people write may quote a command in a comment, and what a program wrote as one document holds no other.
+# These formats are never split: hand-written files can quote a command in a comment, and generated documents contain no other output.
 NEVER_QUOTED = ("deployment-file", "waiver-file", "collected-manifest")
 _ALWAYS_ALONE = (*NEVER_QUOTED, "powershell-clixml", "exchange-setup-log")
 _MAY_BE_SESSION = lazy_pattern(
@@ -33,12 +34,12 @@ _MAY_BE_SESSION = lazy_pattern(
     re.MULTILINE,
 )
 _STEP = 4096
-"""Half of what a reader looks at to recognise a format."""
+"""Half the number of bytes that a reader inspects to recognise a format."""
 _TAGS = (b"{code", b"{noformat", b"[/code]", b"[/CODE]", b"</pre>")
 
 
 class Seen(NamedTuple):
-    """What one file gave: the readers that knew it or its parts, what they found, and why it is not read, or not to its end."""
+    """The result for one file: the readers that recognised it, their findings, and why it was not read completely, if so."""
 
     known: tuple[str, ...]
     found: list[Found]
@@ -46,7 +47,7 @@ class Seen(NamedTuple):
 
 
 def look_into(evidence: Evidence) -> Seen:
-    """Give a file that was unwrapped, or each part of one that holds several, to the reader that knows it."""
+    """Pass an unwrapped file, or each of its parts, to the reader that recognises it."""
     seen = _as_it_is(evidence)
     if len(evidence.data) > LONGEST_POST or not set(seen.known).isdisjoint(_ALWAYS_ALONE):
         return seen
@@ -63,7 +64,7 @@ def look_into(evidence: Evidence) -> Seen:
 
 
 def _gives_more(second: Seen, first: Seen) -> bool:
-    """Whether a second reading of a text is the better one; it never makes a file of what people write."""
+    """Whether a second reading is better than the first. It is never accepted if it finds one of the `NEVER_QUOTED` formats."""
 
     def worth(seen: Seen) -> tuple[int, bool]:
         return sum(len(entry.names) + 1 if type(entry) is Listed else 1 for entry in seen.found), seen.reason is None
@@ -72,7 +73,7 @@ def _gives_more(second: Seen, first: Seen) -> bool:
 
 
 def _single_spaced(evidence: Evidence, seen: Seen) -> Seen:
-    """Read a text again without the empty lines between its rows, and cite the lines that it has with them."""
+    """Read double-spaced text again without its empty lines, citing the original line numbers."""
     from supportable.evidence.typeset import single_spaced
 
     closer = single_spaced(evidence.data)
@@ -91,12 +92,12 @@ def _single_spaced(evidence: Evidence, seen: Seen) -> Seen:
 
 
 def _further_down(evidence: Evidence) -> Seen | None:
-    """Look for an output below a log, or below more text than readers look at to recognise one."""
+    """Look for output that follows a log, or that starts beyond the bytes that readers inspect."""
     data = evidence.data
     if is_document(data) or b"\0" in evidence.head:
         return None
     below_log = lines_of_log(data)
-    # Deep in a collection nobody has put a post together, and thousands of files would be searched.
+    # Skip files deep in an archive: they are not pasted text, and there can be thousands of them.
     starts = range(_STEP, len(data) - _STEP, _STEP) if evidence.name.count("/") < 2 else ()
     for above in filter(None, (below_log, *(data.count(b"\n", 0, start) for start in starts))):
         rest = unwrapped(Evidence(evidence.name, data.split(b"\n", above)[-1]))
@@ -109,14 +110,14 @@ def _further_down(evidence: Evidence) -> Seen | None:
 
 def _as_it_is(evidence: Evidence) -> Seen:
     if b"#==[ " in evidence.head:
-        # Imported here because few files hold several, and the command must start fast.
+        # Imported lazily for fast startup: few files hold several.
         from supportable.evidence.readers.parts import parts
 
         inside = parts(evidence)
         if inside is not None:
             return _in_parts(evidence, inside)
     if (stripped := without_times(evidence)) is not evidence:
-        # A log that a reader knows needs its times.
+        # A reader for a log format needs the timestamps.
         seen, with_times = _as_it_is(unwrapped(stripped)), _as_one_text(evidence)
         return with_times if len(with_times.found) > len(seen.found) else seen
     return _as_one_text(evidence)
@@ -124,8 +125,8 @@ def _as_it_is(evidence: Evidence) -> Seen:
 
 def _as_one_text(evidence: Evidence) -> Seen:
     known = _reader_of(evidence)
-    # XML and JSON are one document each, and to search them would take longer than to know them.
-    # No line of YAML begins with a backtick: a page of Markdown that shows a deployment file is none.
+    # XML and JSON are single documents and are not searched for further output. A YAML line cannot start with a backtick, so a fence means
+    # a Markdown page that only quotes a deployment file.
     fenced = b"\n```" in evidence.head or evidence.data.startswith(b"```")
     alone = is_document(evidence.data) or (known is not None and known.name in _ALWAYS_ALONE and not fenced)
     if not alone and (seen := _in_a_post(evidence, known=_takes_all(known))) is not None:
@@ -137,7 +138,7 @@ def _as_one_text(evidence: Evidence) -> Seen:
 
 
 def _in_a_post(evidence: Evidence, *, known: bool) -> Seen | None:
-    """Return what the outputs in a text say; `None` for a text that is one piece."""
+    """Read the separate outputs in a text. Return `None` if the text is a single output."""
     text = evidence.data if len(evidence.data) <= LONGEST_POST else evidence.head
     if _MAY_BE_SESSION.search(text) is not None or any(tag in text for tag in _TAGS):
         from supportable.evidence.sessions import outputs
@@ -154,15 +155,15 @@ def _in_a_post(evidence: Evidence, *, known: bool) -> Seen | None:
 
 
 def _takes_all(reader: Reader | None) -> bool:
-    """Whether a reader knows the text, and not single lines that may belong to a longer output in it."""
+    """Whether the reader recognises a whole output, rather than single lines that may belong to a longer one."""
     return reader is not None and reader.name != "pacemaker-option-lines"
 
 
 def _unknown(evidence: Evidence) -> str:
-    """Return why a file that no reader knows gives no facts."""
+    """Return the reason to report for a file that no reader recognises."""
     if not evidence.data:
         return "the file is empty"
-    # Imported here because most files are known, and the command must start fast.
+    # Imported lazily for fast startup: most files are known.
     from supportable.evidence.readers.not_evidence import not_evidence
 
     return not_evidence(evidence) or "the file format was not recognised"
@@ -188,7 +189,7 @@ def _in_parts(evidence: Evidence, inside: Sequence[Part]) -> Seen:
 
 
 def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> Seen:
-    """Give each output to its reader; lines that nobody reads are counted, with the commands that printed them."""
+    """Pass each output to its reader. Count the unrecognised lines and report the commands that printed them."""
     known: dict[str, None] = {}
     found: list[Found] = []
     reasons: list[str] = []
@@ -216,7 +217,7 @@ def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> Seen:
 
 
 def _with_readers(several: Sequence[Output]) -> Iterator[tuple[Output, Evidence, Reader | None]]:
-    """Yield each output, its bare text and its reader; one by one where several follow each other without a prompt."""
+    """Yield each output with its unwrapped text and its reader, splitting outputs that follow each other without a prompt."""
     from supportable.evidence.sessions import apart
 
     for output in several:
@@ -232,7 +233,7 @@ def _with_readers(several: Sequence[Output]) -> Iterator[tuple[Output, Evidence,
 
 
 def _moved(entry: Found, file: str, lines: int) -> Found:
-    """Return what was found as one of the whole file."""
+    """Return a finding with its source adjusted to the enclosing file."""
     source = entry.source._replace(file=file, line=None if entry.source.line is None else entry.source.line + lines)
     return entry._replace(source=source)
 
@@ -244,7 +245,7 @@ def _reader_of(evidence: Evidence) -> Reader | None:
 
 
 def _observe(known: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[Found], str | None]:
-    """Return what the reader found, and why it stopped if it did; what it found before it stopped still counts."""
+    """Return the reader's findings and, if it failed, the reason. Findings before the failure are kept."""
     found: list[Found] = []
     try:
         for entry in known.read(evidence):
@@ -256,13 +257,13 @@ def _observe(known: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[
         return found, where + error.message
     except (MemoryError, RecursionError):
         return found, "it is too large or too deeply nested to be read"
-    except Exception as error:  # one file, whatever is in it, never stops the rest
+    except Exception as error:  # a failure in one file must not stop the others
         return found, f"its reader failed ({type(error).__name__}); please report this as a bug"
     return found, None
 
 
 def look_at_beginning(file: Unopened) -> tuple[list[Found], str]:
-    """Return what the beginning of a file that is too large says, if its format has all its facts there, and why the rest is not read."""
+    """Read the start of an oversized file, if its format has its facts there. Return the findings and the reason to report."""
     evidence = unwrapped(Evidence(file.name, file.beginning))
     evidence = evidence._replace(data=evidence.data[: evidence.data.rfind(b"\n") + 1])
     reader = _reader_of(evidence) if evidence.data else None

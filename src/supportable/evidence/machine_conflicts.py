@@ -1,7 +1,7 @@
-"""Files of one machine that seem to contradict each other -> the findings without those that a better source explains.
+"""Resolves apparent conflicts between files from the same machine.
 
-Oracle Linux keeps the `/etc/redhat-release` of RHEL. A host of a hypervisor is built on some Linux and runs on some hardware, neither of
-which is what its vendor supports. A member of a cluster may have another name there than the machine has.
+Oracle Linux ships RHEL's `/etc/redhat-release`. A hypervisor host is built on a Linux distribution and runs on some platform, but neither
+is the product that its vendor supports. A cluster member's name can differ from the machine's host name.
 """
 
 from __future__ import annotations
@@ -13,13 +13,13 @@ from supportable.facts.deployment import attributed, item_key
 from supportable.facts.fact import THIS_MACHINE, Collected, Listed, Observation, Unrecognised
 
 REDHAT_RELEASE = "redhat-release"
-"""The place of what was read in that file."""
+"""The `Source.place` of values read from `/etc/redhat-release`."""
 _RELEASE, _HYPERVISOR, _HOST = "nodes.os.release", "nodes.hypervisor", "nodes.hypervisor_host"
 _BELOW_HYPERVISORS = "debian-"
 
 
 def without_conflicts(found: list[Found]) -> list[Found]:
-    """Return the findings without those that another file of the same machine outranks."""
+    """Return the findings without those that another file of the same machine overrides."""
     observations = [entry for entry in found if type(entry) is Observation]
     hosts = {entry.source for entry in observations if entry.field == _HOST and entry.value is True}
     hosted = [entry for entry in observations if entry.field == _HYPERVISOR and entry.source in hosts]
@@ -46,7 +46,7 @@ def without_conflicts(found: list[Found]) -> list[Found]:
 
 
 def with_member_names(found: list[Found]) -> list[Found]:
-    """Decide the hints that say what a machine is called in its cluster: that member takes the machine's own name, if it has one."""
+    """Resolve the hints that give a machine's member name: the member is renamed to the machine's host name, if known."""
     aliases = [entry for entry in found if type(entry) is Hint and entry.field == "nodes"]
     if not aliases:
         return found
@@ -74,7 +74,7 @@ def with_member_names(found: list[Found]) -> list[Found]:
 
 
 def _machines(found: Sequence[Found]) -> dict[str, str]:
-    """Return the machine that each file is about, where it has a finding that names none and the other files tell."""
+    """Return the node that each file without a host name is assigned to, if other files determine it."""
 
     def observations() -> Iterator[Observation]:
         for entry in found:

@@ -1,7 +1,7 @@
-"""The manifest of a bundle that `collect` made: what was gathered, how, and what was not; values <-> JSON.
+"""Reads and writes the manifest of a `collect` bundle, which records what was collected, how, and what failed.
 
-In: items, or the bytes of a manifest. Out: JSON, or a `Manifest`. The hashes show what changed by accident or by an editor; whoever can
-change a file can write a new manifest, so they prove nothing against somebody who wants to deceive.
+The hashes detect accidental changes and edits. They do not prevent forgery, because anyone who can modify a file can also rewrite the
+manifest.
 """
 
 from __future__ import annotations
@@ -13,11 +13,11 @@ from typing import Any, NamedTuple
 SCHEMA = "supportable/collected/1"
 MANIFEST = "MANIFEST.json"
 OUTCOMES = ("collected", "not-here", "failed", "timed-out", "not-permitted", "too-large", "not-asked")
-"""How gathering one item can end; all but the first leave no file in the bundle."""
+"""The possible outcomes of an item. Only the first leaves a file in the bundle."""
 
 
 class ItemToCollect(NamedTuple):
-    """One item of the table of what is collected: what it is for, the fields it serves, the ways to get it and the limit of each."""
+    """The description of an item for `--list`: its purpose, fields, alternatives and time limit."""
 
     name: str
     ways: tuple[str, ...]
@@ -29,7 +29,7 @@ class ItemToCollect(NamedTuple):
 
 
 class CollectedItem(NamedTuple):
-    """One item of a bundle: its file, where it came from, how that ended, and what is in the bundle of it."""
+    """A manifest entry: file name, command or path, outcome, and the size and hash of the saved data."""
 
     name: str
     how: str
@@ -43,7 +43,7 @@ class CollectedItem(NamedTuple):
 
 
 class Manifest(NamedTuple):
-    """Who made a bundle, when and where; `node` is what the cluster calls the machine, or its host name."""
+    """The tool, time and machine of a bundle, with its items. `node` is the name in the cluster, or else the host name."""
 
     tool: str
     system: str
@@ -58,12 +58,12 @@ class Manifest(NamedTuple):
         return tuple(item for item in self.items if item.outcome == "collected")
 
     def ended(self, *outcomes: str) -> tuple[CollectedItem, ...]:
-        """Return the items that ended in one of these ways."""
+        """Return the items with one of these outcomes."""
         return tuple(item for item in self.items if item.outcome in outcomes)
 
 
 def plain(manifest: Manifest) -> dict[str, Any]:
-    """Return a manifest as plain values, in the order in which they are written."""
+    """Return a manifest as JSON-compatible values, in output order."""
     head = {"schema": SCHEMA, **{name: getattr(manifest, name) for name in ("tool", "system", "host", "node", "when")}}
     items = [
         {
@@ -88,9 +88,9 @@ def written(manifest: Manifest) -> str:
 
 
 def parse_manifest(data: bytes) -> Manifest:
-    """Return the manifest that these bytes write; raise `ValueError` with a sentence (`json.JSONDecodeError` knows the line).
+    """Parse a manifest. Raise `ValueError` with a user-facing message, or `json.JSONDecodeError`, which has a line number.
 
-    PowerShell writes a mark before the first brace, and a list of one item as that item.
+    PowerShell writes a byte-order mark, and writes a one-item list as the item itself.
     """
     tree = json.loads(data.decode("utf-8-sig"))
     if not isinstance(tree, dict) or tree.get("schema") != SCHEMA:
@@ -145,7 +145,7 @@ def _number(tree: dict[str, Any], name: str) -> float:
 
 
 def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
-    """Return what a bundle lacks as (file, reason): each item that is not there or not whole, and in one line what the machine has not."""
+    """Return (file, reason) for each failed or incomplete item, and one entry for all items not found on the machine."""
     folder = file.rpartition("/")[0]
     inside = f"{folder}/" if folder else ""
     found = [

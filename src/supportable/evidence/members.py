@@ -1,7 +1,7 @@
-"""What a bundle yields, how it is named, and how much of it is read: the part that files, zips and tars share.
+"""Types, naming and size limits shared by the readers of directories, zip archives and tar archives.
 
-In: names and bytes that somebody else chose. Out: `Member` or `Unopened`, with a name that is safe to print.
-A size that a header claims may refuse a file, but never admits one: what is read is counted while it is read.
+Names and contents are untrusted. Names are escaped so that they are safe to print. A size in a header can cause a file to be rejected, but
+is never relied on: bytes are counted as they are read.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ RATIO_MAX = 200
 RATIO_FROM_BYTES = MIB
 CHUNK_BYTES = 64 * 1024
 
-# The first bytes that give a format away; tar has none at its start and is recognised by its checksum.
+# Magic numbers. A tar archive has none at its start and is recognised by its header.
 _MAGIC = {
     b"PK\x03\x04": "zip",
     b"PK\x05\x06": "zip",
@@ -42,17 +42,17 @@ _BZIP2_BLOCKS = (b"1AY&SY", b"\x17rE8P\x90")
 
 
 _LATE = ("log", "logs", "journal", "crash", "cores", "coredump", "spool", "cache", "tmp", "proc", "sys")
-"""Folders that hold much and tell what happened, or what no policy asks."""
+"""Folders that are read last, because they are large and hold logs or other data that no policy needs."""
 _WANTED = (
     "/sos_commands/pacemaker/", "/sos_commands/corosync/", "/sos_commands/host/", "/commands/", "/files/", "/dmi/id/", "/etc/corosync/",
     "/etc/cluster/", "/etc/patroni", "/sysconfig/sbd", "-release", "installed-rpms", "rpm_-qa", "dpkg_-l", "dmidecode", "/uname", "cib.xml",
     "cib.txt", "crm_mon", "sysinfo.txt", "corosync.conf", "/ha.txt", "/rpm.txt", "basic-environment.txt", "ERRORLOG", "MANIFEST.json",
 )  # fmt: skip
-"""Parts of the names under which collections keep what readers know. A compressed tar cannot be sorted, so these have their own quota."""
+"""Path fragments of the files that readers recognise. They have their own quota, because a compressed tar cannot be sorted."""
 
 
 def reading_order(*folders: str) -> tuple[tuple[bool, str], ...]:
-    """Return the key by which files are read: by name, but what may fill a whole quota and tells nothing comes last in its folder.
+    """Return the sort key for reading files: by name, with the `_LATE` folders last among their siblings.
 
     >>> sorted(["logs", "n1", "etc"], key=reading_order)
     ['etc', 'n1', 'logs']
@@ -61,14 +61,14 @@ def reading_order(*folders: str) -> tuple[tuple[bool, str], ...]:
 
 
 class Member(NamedTuple):
-    """One file of a bundle: its name, beginning with what the user named, and its bytes."""
+    """A file in a bundle: its name, starting with the name of the user's argument, and its bytes."""
 
     name: str
     data: bytes
 
 
 class Unopened(NamedTuple):
-    """One file, or the rest of an archive, that was not read, and why; of one that is only too large, its `beginning`."""
+    """A file, or the rest of an archive, that was not read, with the reason. For an oversized file, `beginning` holds its start."""
 
     name: str
     reason: str
@@ -80,11 +80,11 @@ class Refused(Exception):
 
 
 class Stopped(Refused):
-    """The archive around it cannot be read any further either."""
+    """The rest of the enclosing archive cannot be read either."""
 
 
 class Quota:
-    """How much of one bundle may still be read, and how many files were left when that was used up."""
+    """Tracks how many more files and bytes may be read from a bundle, and how many files were skipped."""
 
     __slots__ = ("_bytes_left", "_counted_all", "_files_left", "_left_out", "_reached", "_wanted_left", "bytes_max")
 
@@ -98,7 +98,7 @@ class Quota:
         self._counted_all = True
 
     def admits(self, name: str) -> bool:
-        """Count one more file, by its path; `False` means that it must be left."""
+        """Count a file by its path. Return `False` if it must be skipped."""
         if self._reached is None and self._files_left == 0:
             self._reached = f"{FILES_MAX:,} files"
         if self._reached is not None:
@@ -112,7 +112,7 @@ class Quota:
         return True
 
     def spend(self, count: int) -> None:
-        """Count bytes that were read or unpacked; raise `Stopped` when they are more than the bundle may have."""
+        """Count bytes read or extracted. Raise `Stopped` if the limit is exceeded."""
         self._bytes_left -= count
         if self._bytes_left < 0:
             self._reached = self._reached or f"{size_text(self.bytes_max)} in total"
@@ -120,13 +120,13 @@ class Quota:
             raise Stopped(f"it was not read completely: the limit of {size_text(self.bytes_max)} in total was reached")
 
     def leave(self, count: int) -> None:
-        """Count entries that were never looked at, some of which may be directories."""
+        """Count skipped entries that were not examined, some of which may be directories."""
         self._reached = self._reached or f"{FILES_MAX:,} files"
         self._left_out += count
         self._counted_all = False
 
     def rest(self, name: str) -> Unopened | None:
-        """Say what was left, `None` when nothing was."""
+        """Return a report of the skipped files, or `None` if there are none."""
         if not self._left_out:
             return None
         more = f"{'' if self._counted_all else 'at least '}{self._left_out:,} more {'was' if self._left_out == 1 else 'were'}"
@@ -134,12 +134,12 @@ class Quota:
 
 
 def entries_max() -> int:
-    """How many entries of one directory are worth remembering."""
+    """Return the maximum number of entries to keep from one directory listing."""
     return FILES_MAX + 1
 
 
 def size_text(count: int) -> str:
-    """Write a number of bytes for a reader.
+    """Format a number of bytes for display.
 
     >>> size_text(64 * 1024 * 1024), size_text(1500), size_text(5)
     ('64 MiB', '1.5 KiB', '5 bytes')
@@ -154,13 +154,13 @@ def size_text(count: int) -> str:
 
 
 def too_big(name: str, size: int, beginning: bytes) -> Unopened:
-    """Return that a file of this size is not read."""
+    """Return the `Unopened` entry for an oversized file."""
     reason = f"it is {size_text(size)}; files over {size_text(FILE_BYTES_MAX)} are not read"
     return Unopened(name, reason, beginning[:BEGINNING_BYTES] if beginning.strip(b"\0") else b"")
 
 
 def shown(name: str) -> str:
-    """Write what does not print (terminal escapes, bidirectional marks, undecodable bytes) as an escape, and cut what is too long.
+    """Escape unprintable characters (terminal escapes, bidirectional marks, undecodable bytes) and truncate long names.
 
     >>> shown("a\\x1b[31mb")
     'a\\\\x1b[31mb'
@@ -173,9 +173,9 @@ def shown(name: str) -> str:
 
 
 def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, str | None]:
-    """Name one file of an archive, and say why that name is refused, `None` when it is not.
+    """Return the display name of an archive member, and the reason to reject it or `None`.
 
-    Nothing is ever written, so a name can do no harm here; but one that points out of its archive was made to do harm.
+    Nothing is extracted to disk, so path traversal is harmless here, but it indicates a malicious archive.
     """
     slashed = name.replace("\\", "/")
     parts = [part for part in (slashed if backslash_separates else name).split("/") if part not in ("", ".")]
@@ -199,7 +199,7 @@ def kind_of(head: bytes) -> str | None:
 
 
 def is_tar(head: bytes) -> bool:
-    """Whether these 512 bytes are the header of a tar; a tar from before 1988 has only its checksum to show for it."""
+    """Whether these 512 bytes are a tar header. Archives from before 1988 have no magic number, only a checksum."""
     if len(head) < 512:
         return False
     if head[257:263] == b"ustar\0" or head[257:265] == b"ustar  \0":
@@ -211,7 +211,7 @@ def is_tar(head: bytes) -> bool:
 
 
 def nested(data: bytes) -> str | None:
-    """Why a file of an archive is not given to readers although it could be read, `None` when it is."""
+    """Return the reason to skip an archive member that is itself an archive or compressed, or `None`."""
     kind = kind_of(data[:512])
     if kind in ("gzip", "bzip2", "xz", "zstd"):
         return f"a file compressed with {kind} inside an archive, which is not opened"
@@ -219,7 +219,7 @@ def nested(data: bytes) -> str | None:
 
 
 def take(read: Callable[[int], bytes]) -> bytes:
-    """Read one file to its end in small steps and raise `Refused` as soon as it is too big, whatever its header says."""
+    """Read a file in chunks, and raise `Refused` as soon as it exceeds the size limit, regardless of its header."""
     # BytesIO hands over its buffer without a copy, which joining the chunks would make.
     whole = BytesIO()
     while chunk := read(CHUNK_BYTES):
@@ -230,5 +230,5 @@ def take(read: Callable[[int], bytes]) -> bytes:
 
 
 def may_unpack(packed: int, unpacked: int) -> bool:
-    """Whether so many bytes may come from so few; text that repeats itself stays below 200:1."""
+    """Whether the compression ratio is acceptable. Repetitive text stays below 200:1."""
     return unpacked <= RATIO_FROM_BYTES or unpacked <= RATIO_MAX * packed

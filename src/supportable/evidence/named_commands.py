@@ -1,7 +1,4 @@
-"""Commands whose output no reader takes -> which facts they tell, so that somebody can write these down.
-
-In: commands as they stand after prompts. Out: the end of a sentence, from the catalogue of fields, which names commands for each fact.
-"""
+"""Suggests which field to fill in for command output that no reader recognises, using the commands in the field catalogue."""
 
 from __future__ import annotations
 
@@ -12,7 +9,7 @@ from supportable.facts.fields import FIELDS
 
 
 def told_by(commands: Iterable[str]) -> str:
-    """Return what to do with these outputs, an empty text where no field names the command.
+    """Return a hint to append to the reason, or an empty string if no field mentions these commands.
 
     >>> told_by(["lsmod | grep wdt"])
     '; `lsmod` shows `nodes.watchdog`: add the value to a deployment file'
@@ -31,5 +28,5 @@ def told_by(commands: Iterable[str]) -> str:
 
 
 def _is(named: list[str], typed: list[str]) -> bool:
-    """Whether what was typed is the named command: all its words but those in capitals, which stand for something."""
+    """Whether the typed command contains all words of the catalogue's command, except upper-case placeholders."""
     return bool(typed) and named[0].casefold() == typed[0].casefold() and all(word in typed or word.isupper() for word in named[1:])

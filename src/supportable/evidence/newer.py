@@ -1,7 +1,7 @@
-"""What was known of a deployment, and files that were read later -> what is known now.
+"""Updates a deployment with files that were read later.
 
-Beyond `facts/newer`: a file that shows a system which no policy names ends all that was known of the old one, on each node
-that the file may be of.
+This extends `facts/newer`: if a file shows an operating system that no policy mentions, the old operating system facts are dropped on every
+node that the file may belong to.
 """
 
 from __future__ import annotations
@@ -24,7 +24,10 @@ def with_reading(old: Deployment, reading: Reading) -> Deployment:
 
 
 def _on_another_system(old: Deployment, reading: Reading) -> list[str]:
-    """Return the nodes of which such a system was read; for a file that names none, the new ones without a release, or else all."""
+    """Return the nodes with an unrecognised operating system.
+
+    A file without a host name applies to the new nodes that have no release, or else to all nodes.
+    """
     without = {node.name: node.fact(_RELEASE).sources for node in reading.deployment.listing("nodes").items if _RELEASE not in node.values}
     names = [name for name, sources in without.items() if sources]
     for entry in reading.unrecognised:

@@ -1,12 +1,12 @@
-"""A text without prompts or fences -> the lines at which another output begins in it, known by how each tool opens.
+"""Finds where each output starts in a text without prompts or code fences, from each tool's typical first lines.
 
-This looks at every short text, so it compares beginnings of lines and has no patterns to compile.
+This runs on every short text, so it compares line prefixes instead of compiling patterns.
 """
 
 from __future__ import annotations
 
 LONGEST_POST = 64 * 1024
-"""The bytes up to which a text may be something that a person put together."""
+"""The maximum size, in bytes, of a file that is treated as possibly pasted together by hand."""
 
 _OPENINGS = {
     "status": (b"Cluster name: ", b"Cluster Summary:", b"Stack: ", b"Current DC: "),
@@ -32,12 +32,12 @@ _EACH_ONCE = (
     "hostnamectl", "systeminfo", "health checker", "status", "pcs config", "corosync.conf", "os-release", "uname", "dmidecode",
     "pveversion", "clpstat",
 )  # fmt: skip
-"""Outputs in which no opening stands twice: where one comes again, another output begins."""
+"""Outputs that never repeat an opening line, so that a repetition starts a new output."""
 _ANY = tuple(opening for openings in _OPENINGS.values() for opening in openings)
 
 
 def openings(data: bytes, *, known: bool) -> list[int]:
-    """Return how many lines stand above each output; nothing for one output that is `known` to a reader as it is.
+    """Return the 0-based first line of each output, or an empty list for a single output that is already `known` to a reader.
 
     >>> openings(b"Ours:\\nStack: corosync\\nand\\ntotem {\\n}\\nquorum {\\n}\\n", known=True)
     [1, 3]
@@ -56,7 +56,7 @@ def openings(data: bytes, *, known: bool) -> list[int]:
             if kind == "table":
                 if last == "health checker" or not b"".join(lines[at + 1 : at + 2]).lstrip().startswith(b"----"):
                     continue
-                # The same titles again go on with the same table.
+                # Repeated column headers continue the same table.
                 kind = repr(line.split())
             if (last, kind) == ("pvecm", "quorum"):
                 continue
@@ -72,7 +72,7 @@ def openings(data: bytes, *, known: bool) -> list[int]:
 
 
 def _first_node(lines: list[bytes], above: range) -> int:
-    """Return where the nodes above a definition of `crm` begin; alone, the word opens nothing, for other tools have it too."""
+    """Return the first `node` line above a `crm` definition. `node` alone is not an opening, because other tools print it too."""
     return next(
         (at for at in above if lines[at].lstrip().startswith(b"node ") and not any(marker in lines[at] for marker in (b"{", b" link "))),
         above.stop,

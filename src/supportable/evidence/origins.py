@@ -1,7 +1,7 @@
-"""How the value of a field came about: every observation of every source, and why a fact is unknown.
+"""Traces a field's value to its observations, or determines why it is unknown.
 
-In: the name of a field or a listing, and all observations. Out: one `Origin` for the deployment, or one for each item of the listing that
-the field belongs to; what one would miss: observations about a machine that no file names near enough belong to nobody (`stray`).
+A deployment-level field has one `Origin`, and a listing field has one per item. Observations that could not be assigned to a node are
+returned separately, as `stray`.
 """
 
 from __future__ import annotations
@@ -15,11 +15,10 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Origin(NamedTuple):
-    """A fact of the deployment or of one item, and the observations it was made of, as they were found.
+    """A fact of the deployment or of one item, with the original observations behind it.
 
-    `why_unknown` is `nobody-looked`, `sources-disagree`, `machine-not-named` where only a machine without a name was looked at, or
-    `other-facts` where other facts leave it open, or a source says what no value stands for;
-    `None` for a fact that is known.
+    `why_unknown` is `None` for a known fact. Otherwise it is `nobody-looked`, `sources-disagree`, `machine-not-named` (only unassigned
+    observations exist) or `other-facts` (other facts leave it undetermined, or the value was not recognised).
     """
 
     field: str
@@ -30,12 +29,12 @@ class Origin(NamedTuple):
 
     @property
     def concluded(self) -> bool:
-        """Whether nobody said it, and it follows from other facts (the days of a change and of a validation); its sources are theirs."""
+        """Whether the fact was derived from other facts rather than observed. It then has their sources."""
         return not self.observations and bool(self.fact.sources)
 
 
 class Origins(NamedTuple):
-    """All there is to say of a field or a listing: its origins, the listing it belongs to with the sources of it, and what is stray."""
+    """The origins of a field or listing, the listing with its sources, and the unassigned observations."""
 
     field: str
     origins: tuple[Origin, ...]
@@ -45,7 +44,7 @@ class Origins(NamedTuple):
 
 
 def origins(name: str, observations: Iterable[Observation | Listed | Collected | Words | Unrecognised]) -> Origins:
-    """Return how a field, or a whole listing, came about."""
+    """Trace the value of a field, or the items of a listing."""
     seen = list(observations)
     deployment = assemble("", seen)
     listed = [entry for entry in seen if isinstance(entry, Listed)]
@@ -88,7 +87,7 @@ def _origin(name: str, item: str | None, fact: Fact, observations: tuple[Observa
     why = None
     if isinstance(fact, Unknown):
         otherwise = "machine-not-named" if stray else "nobody-looked"
-        # Where all that was said of it agrees, it contradicts another fact.
+        # If all its observations agree, the conflict is with another fact.
         why = (
             "sources-disagree"
             if len({observation.value for observation in observations}) > 1

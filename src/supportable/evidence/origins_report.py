@@ -1,4 +1,4 @@
-"""How the value of a field came about -> text or JSON: every source with what it says, what was translated by whom, and what to do."""
+"""Renders the origins of a field as text or JSON: each source, its value, any name mapping, and how to find missing values."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _WHY = {
 
 
 def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int) -> str:
-    """Return the field in words, then each fact with all that was found about it."""
+    """Return the field's description, followed by each fact with its observations."""
     readers = dict(read)
     lines = filled(f"{report.field}: {_meaning(report.field)}", width, 0, 2)
     for origin in report.origins:
@@ -104,7 +104,7 @@ def _listing(report: Origins, readers: dict[str, str], width: int) -> Iterator[s
 
 
 def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
-    """Return the same as JSON: the facts with state, value, `why_unknown` and observations, the listing, what is stray, what is unread."""
+    """Return the same report as JSON."""
     readers = dict(read)
     listing = report.listing
     document = {

@@ -1,7 +1,6 @@
-"""Plain values of a program, in the form of a deployment file -> a deployment; and answers to questions, added to one.
+"""Builds a deployment from Python values shaped like a deployment file, and applies answers to questions.
 
-In: texts, numbers, yes or no, mappings and lists; names are understood as people write them. Out: a deployment whose facts name what was
-given. What one would get wrong: `None` is "not known", the text `none` "known not to be there".
+Common names are accepted as well as identifiers. `None` means unknown, and the string `none` means known to be absent.
 """
 
 from __future__ import annotations
@@ -16,11 +15,11 @@ from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 Answers = Mapping[str, Value | None]
-"""Facts by their full names, as somebody answers a question; `None` for "nobody knows"."""
+"""Answers by full field name. `None` means "I don't know"."""
 
 Said = Observation | Listed | Words
 UNNAMED_NODES = ("node 1", "node 2")
-"""The nodes of a cluster of which nobody named any."""
+"""The default nodes of a cluster that lists none."""
 
 
 def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -> Deployment:
@@ -35,7 +34,7 @@ def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -
 
 
 def values_from(deployment: Deployment) -> dict[str, object]:
-    """Return what is known of a deployment as plain values that `deployment_from` takes; unknown facts are left out.
+    """Return the known facts of a deployment as values that `deployment_from` accepts.
 
     >>> values_from(deployment_from({"cluster": {"stonith": False}, "nodes": [{"name": "a", "hypervisor": "none"}]}))["cluster"]
     {'fencing_enabled': False}
@@ -51,7 +50,7 @@ def values_from(deployment: Deployment) -> dict[str, object]:
 
 
 def _put(into: dict[str, object], prefix: str, values: Values) -> None:
-    """Put each value below the groups of its field."""
+    """Store each value in nested dictionaries, following the segments of its field name."""
     for field in in_order(values):
         *groups, last = field.removeprefix(prefix).split(".")
         table: dict[str, object] = into
@@ -62,9 +61,9 @@ def _put(into: dict[str, object], prefix: str, values: Values) -> None:
 
 
 def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
-    """Return the deployment with answers in place of what was known of their fields; what is said of nodes holds for each of them.
+    """Return the deployment with the answers replacing its facts. An answer for a node field applies to every node.
 
-    `nodes` takes their number. Answers of `None` add nothing.
+    The answer for `nodes` is the number of nodes. `None` answers are ignored.
 
     >>> answered = with_answers(deployment_of("a", {}), {"cluster.service": "WSFC", "nodes.os.release": "Windows Server 2025"})
     >>> answered.fact("cluster.service").value, [one.name for one in answered.listing("nodes").items]
@@ -83,7 +82,7 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
     try:
         found = _said(whole)
     except DeploymentFileError as error:
-        # What was said once of all nodes is one mistake, and its field stands in the message.
+        # Report an invalid answer once, not once per node. The message already names the field.
         raise DeploymentFileError(dict.fromkeys(problem._replace(place=None) for problem in error.problems)) from None
     facts, owned = dict(deployment.facts), {item_key("nodes", node.name): node for node in nodes.items}
     for item, by_field in _by_item(found):
@@ -105,7 +104,7 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
 
 
 def _counted(nodes: Listing, count: Value | None) -> Listing:
-    """Return the nodes made up to their number, and complete."""
+    """Return a complete node listing, padded with placeholders to the given count."""
     if count is None:
         return nodes
     text = str(count)
@@ -125,7 +124,7 @@ def _by_item(found: Sequence[Said]) -> Iterator[tuple[str | None, dict[str, list
 
 
 def _said(values: Mapping[str, object]) -> list[Said]:
-    """Return what these values say, each with what was given as its source."""
+    """Return the observations for these values, each citing the given value as its source."""
     problems: list[Problem] = []
     tree = _node(values, "", problems)
     if not isinstance(tree, Table):
@@ -145,7 +144,7 @@ def _shown(said: Said) -> str:
 
 
 def _node(value: object, pointer: str, problems: list[Problem]) -> Node | None:
-    """Return a value as the reader of deployment files takes it, `None` for what is not known; places are JSON pointers (RFC 6901)."""
+    """Convert a value to a YAML node, or to `None` if it is unknown. Locations are JSON pointers (RFC 6901)."""
     place = Place(pointer or "/")
     if value is None:
         return None

@@ -1,8 +1,4 @@
-"""Evidence at some places -> what the readers found there, and a deployment.
-
-In: paths of files, directories and archives. Out: every observation in the order in which it was found, which reader knew which
-file, and why each other file gave no facts.
-"""
+"""Reads files, directories and archives into observations and a deployment, recording which files were not read and why."""
 
 from __future__ import annotations
 
@@ -25,9 +21,9 @@ _OBSERVED = (Observation, Listed, Collected, Words)
 
 
 class Gathered(NamedTuple):
-    """What the readers found: a name for the deployment, all observations, waivers, and the files that were read and not read.
+    """The raw results of the readers: a deployment name, observations, waivers, and the read and unread files.
 
-    `silent` are the files of `read` in which their reader found nothing.
+    `silent` lists the files in `read` that contained no facts.
     """
 
     name: str
@@ -40,7 +36,7 @@ class Gathered(NamedTuple):
 
 
 class Reading(NamedTuple):
-    """What was read: the deployment, each file with the reader that knew it, each file that was not read, waivers, and silent files."""
+    """The deployment, each file with its reader, the unread files, the waivers, and the files without facts (`silent`)."""
 
     deployment: Deployment
     read: tuple[tuple[str, str], ...]
@@ -48,23 +44,23 @@ class Reading(NamedTuple):
     waivers: tuple[Waiver, ...] = ()
     silent: tuple[str, ...] = ()
     unrecognised: tuple[Unrecognised, ...] = ()
-    """What files say that no value stands for, also where it is not known of which node."""
+    """Values that match no known value of their field, including those not assigned to a node."""
 
 
 def read_evidence(paths: Iterable[Path | str]) -> Reading:
     """Read files, directories and archives into one deployment.
 
-    A file no reader knows, or that cannot be read, is listed in `unread` and never stops the rest; a deployment file
-    with mistakes raises `DeploymentFileError`, one of waivers `WaiverFileError`, because a person wrote it and can mend it.
+    Unrecognised and unreadable files are listed in `unread` and do not stop the rest. Errors in hand-written files are raised so that the
+    author can fix them: `DeploymentFileError` or `WaiverFileError`.
     """
     return _assembled(gather(paths))
 
 
 def read_files(files: Mapping[str, bytes] | Iterable[tuple[str, bytes]], *, name: str = "", bytes_max: int | None = None) -> Reading:
-    """Read evidence that is given as names and bytes, as `read_evidence` reads a directory; no file system is asked.
+    """Like `read_evidence`, but for in-memory files given as names and bytes.
 
-    `name` is that of the deployment, where no deployment file among them names it. Archives are opened; no more than `bytes_max` (1 GiB)
-    is read in all, and what is beyond is listed in `unread`. Names of files stand in the facts as they were given.
+    `name` is the deployment's name, unless a deployment file sets one. Archives are opened. At most `bytes_max` (default 1 GiB) is read in
+    total, and the rest is listed in `unread`. Facts cite the file names as given.
     """
     listed = list(files.items() if isinstance(files, Mapping) else files)
     return _assembled(_gather([partial(open_files, listed, bytes_max)], name or (listed[0][0] if listed else "deployment")))
@@ -88,7 +84,7 @@ def gather(paths: Iterable[Path | str]) -> Gathered:
 
 
 def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherwise: str) -> Gathered:
-    """Read bundles, each of which can be opened again; `otherwise` is the name where no deployment file has one."""
+    """Read bundles, each given as a function that opens it. `otherwise` is the name to use if no deployment file sets one."""
     everything: list[Found] = []
     read: list[tuple[str, str]] = []
     unread: list[Unread] = []
@@ -114,16 +110,16 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
         settled = seals.settle(everything[before[0] :], read[before[1] :], unread[before[2] :])
         everything[before[0] :], read[before[1] :], unread[before[2] :] = settled
     if any(readers not in NEVER_QUOTED for _, readers in read) or unread:
-        # Imported here because a deployment file needs none of it, and the command must start fast.
+        # Imported lazily for fast startup: a deployment file needs none of it.
         from supportable.evidence.hints import settled as decided
 
         doubted = {entry.source.file for entry in everything if type(entry) is Unrecognised}
         everything = decided(everything)
-        # The system under a hypervisor's host is none that policies name, and that is no fault of its file.
+        # No policy mentions the base system of a hypervisor host, so that is not reported as a problem with the file.
         explained = doubted.difference(entry.source.file for entry in everything)
         read += [(entry.file, "os-release") for entry in unread if entry.file in explained]
         unread = [entry for entry in unread if entry.file not in explained]
-    # By type, since it takes long to find that something is no instance.
+    # Compare exact types, because a failing `isinstance` is slow.
     waivers = tuple([entry for entry in everything if type(entry) is Waiver])
     unrecognised = tuple([entry for entry in everything if type(entry) is Unrecognised])
     observations = tuple([entry for entry in everything if isinstance(entry, _OBSERVED)])

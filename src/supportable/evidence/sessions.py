@@ -1,8 +1,6 @@
-"""A text with several outputs in it, as copied from a terminal or written into a ticket -> its outputs.
+"""Splits a terminal session or ticket text into its outputs, at prompts and code fences (Markdown, Jira, BBCode, HTML).
 
-In: a text that was unwrapped. Out: what stands after each prompt and inside each fence (Markdown, Jira, BBCode, HTML),
-with the command and the machine that the prompt names; `None` for a text without either. The output of a command that goes through a
-filter has lost lines, so that nothing follows from what is not in it.
+Each output records the command and machine from its prompt. Filtered output has lost lines, so nothing may be inferred from what it lacks.
 """
 
 from __future__ import annotations
@@ -25,7 +23,7 @@ _PROMPT = (
     rb"|PS ?>|crm\([\w./-]{1,255}\)\w{0,20}#)"
     rb"(?P<command>[^\n]{0,400})"
 )
-# A sign alone also begins a comment, so that a command that people show must follow it.
+# A lone `#` can also start a comment, so it counts as a prompt only before a known command.
 _SIGN = (
     rb"(?:(?:root ?|-?(?:ba)?sh-[0-9.]{1,6}|~\]?|(?:[\w.-]{1,60}@)?(?P<e>[\w.-]{1,60}))?[#$]) {1,2}"
     rb"(?P<bare>(?:sudo )?(?:cat|cibadmin|clustat|cmviewcl|corosync-\w+|crm|crm_mon|dmidecode|dpkg|hastatus|hostnamectl"
@@ -42,7 +40,7 @@ _MARK = re.compile(
     re.MULTILINE,
 )
 _ELSEWHERE = re.compile(r"ssh (?:[\w.-]+@)?([\w.-]+) [\"']?(.+)")
-# A filter, or a command that is asked for some of what it knows.
+# Matches filters, and commands that request only part of their output.
 _SHOWS_A_PART = re.compile(
     r"(?:^|\|)\s*(?:[efz]?grep|rg|head|tail|sed|awk|cut|uniq|findstr|where|where-object|select-string|\?)(?:[\s{]|$)"
     r"|\|\s*select(?:-object)?\s[^|]*-(?:first|last|skip|index)\b|^(?:(?:crm )?conf\w* )?show +(?!xml\s*$|obscure:)\w"
@@ -57,7 +55,7 @@ _CLASS = re.compile(r"\bWin32_\w{1,60}", re.IGNORECASE)
 
 
 class Output(NamedTuple):
-    """One output: a name by which a reader may know it, its bytes, the lines before it, its command, and the machine."""
+    """One output: a name that helps readers recognise it, its bytes, its line offset, its command, and its machine."""
 
     name: str
     data: bytes
@@ -66,18 +64,18 @@ class Output(NamedTuple):
     machine: str = THIS_MACHINE
 
     def proven(self, found: Iterable[Found]) -> Iterator[Found]:
-        """Yield what follows from this output: where it shows a part, no list is whole, nothing is counted and nothing is absent."""
+        """Yield the findings that this output supports. Partial output gives no complete list, no count and no absence."""
         return of_a_part(found) if _SHOWS_A_PART.search(self.command) else iter(found)
 
     def placed(self, entry: Found) -> Found:
-        """Return what was found, as said of the machine that the prompt names."""
+        """Assign a `THIS_MACHINE` finding to the machine in the prompt."""
         if self.machine and isinstance(entry, (Observation, Unrecognised, Hint)) and entry.item == THIS_MACHINE:
             return entry._replace(item=self.machine)
         return entry
 
 
 def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None:
-    """Return the outputs of a text that has prompts or fences `within` its first bytes, each with its own lines; `None` for any other."""
+    """Split a text into outputs, or return `None` if there is no prompt or fence `within` its first bytes."""
     if _MARK.search(evidence.data, 0, within) is None:
         return None
     data, found = evidence.data, []
@@ -87,7 +85,7 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
         text = data[start : mark.start() if mark is not None else len(data)]
         text, rest = _within(margin, text)
         if text.strip():
-            # What stands around fences is somebody's own words, whatever the file is called.
+            # Text outside fences is prose, so the file name must not be used to recognise it.
             name = _named(evidence.name if command or fenced else f"{evidence.name}/", command)
             found.append(Output(name=name, data=text, lines_before=lines, command=command, machine=machine))
         if rest.strip():
@@ -107,7 +105,7 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
 
 
 def apart(output: Output, starts: list[int]) -> Iterator[Output]:
-    """Yield an output in pieces that begin at these lines; the prompt says of the first alone what printed it, and where."""
+    """Split an output at these lines. The prompt's command name and machine apply only to the first piece."""
     lines = output.data.split(b"\n")
     for start, end in zip([0, *starts], [*starts, None], strict=True):
         data = b"\n".join(lines[start:end]) + b"\n" * (end is not None)
@@ -118,14 +116,14 @@ def apart(output: Output, starts: list[int]) -> Iterator[Output]:
 
 
 def _within(margin: bytes, text: bytes) -> tuple[bytes, bytes]:
-    """Return the output below an indented prompt, and the text that goes on further left after an empty line."""
+    """Return the output under an indented prompt, and the less indented text that follows an empty line."""
     indented = margin and text.lstrip(b"\r\n").startswith(margin)
     end = re.search(rb"\n\r?\n(?!%b|\r?\n)" % margin, text) if indented else None
     return (text, b"") if end is None else (text[: end.end()], text[end.end() :])
 
 
 def _named(file: str, command: str) -> str:
-    """Return the path that was shown, or the command with its options; of a query of WMI the class that it asks for.
+    """Return a name for an output: the path given to `cat`, the class of a WMI query, or the command with its options.
 
     >>> _named("a.txt", "cat /etc/os-release"), _named("a.txt", "/usr/bin/hostname -f"), _named("a.txt", "")
     ('a.txt/etc/os-release', 'a.txt/hostname_-f', 'a.txt')
@@ -138,5 +136,5 @@ def _named(file: str, command: str) -> str:
         return f"{file}/{asked[0]}"
     if words[0] == "cat" and len(words) > 1:
         return f"{file}/{words[1].lstrip('/')}"
-    # As sos reports name the files of their outputs.
+    # Follow the file naming of sos reports.
     return f"{file}/{'_'.join([words[0].rpartition('/')[2], *words[1:]]).replace('/', '.')[:200]}"

@@ -1,8 +1,8 @@
-"""Tar archives, plain or compressed: an open file in, its members out; a plain one by name, a compressed one in its own order.
+"""Reads tar archives: uncompressed ones in name order, compressed ones in archive order.
 
-The headers are walked here and not by `tarfile`, which takes damage in the middle for the end of the archive, allocates
-what a header claims and can be made to loop or backtrack for hours; only its reading of one 512-byte block is used.
-A tar has an end mark: without it, part of the archive may be missing, and that is said.
+The headers are walked here because `tarfile` treats damage as the end of the archive, allocates whatever a header claims, and can be made
+to loop or backtrack for hours. Only its parser for single 512-byte blocks is used. A missing end marker is reported, because the archive
+may be truncated.
 """
 
 from __future__ import annotations
@@ -68,7 +68,7 @@ class _Entry(NamedTuple):
 
 
 class _Plain:
-    """A tar as it lies on the disk: skipping is free."""
+    """An uncompressed tar file, in which seeking is free."""
 
     sorts = True
 
@@ -96,7 +96,7 @@ class _Plain:
 
 
 class _Packed:
-    """A tar inside a compressed stream: skipping means unpacking, so every byte counts."""
+    """A compressed tar stream. Seeking requires decompression, so skipped bytes count against the quota."""
 
     sorts = False
 
@@ -121,11 +121,11 @@ class _Packed:
         return self._file.tell()
 
     def spend(self, count: int) -> None:
-        """Nothing: `read` has counted these bytes already."""
+        """Do nothing: `read` has already counted these bytes."""
 
 
 class _Xz(io.RawIOBase):
-    """What `lzma.LZMAFile` does, with a bound on memory."""
+    """Like `lzma.LZMAFile`, but with a memory limit."""
 
     def __init__(self, file: BinaryIO) -> None:
         self._file = file
@@ -156,12 +156,12 @@ class _Xz(io.RawIOBase):
 
 
 def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
-    """Yield what a tar holds, by name; nothing it holds can make this raise."""
+    """Yield the members of a tar archive in name order. Malformed content never raises an exception."""
     return _members(_Plain(file, quota), name, quota)
 
 
 def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[Member | Unopened]:
-    """Yield what a compressed tar holds, in its own order; anything else that is compressed is left."""
+    """Yield the members of a compressed tar archive in archive order. Other compressed files are reported as not read."""
     try:
         with _decompressed(file, kind) as unpacked:
             tar = is_tar(unpacked.read(_BLOCK))
@@ -231,7 +231,7 @@ def _member(stream: _Plain | _Packed, entry: _Entry, name: str, seen: set[str]) 
 
 def _unpacked(stream: _Plain | _Packed, entry: _Entry) -> bytes:
     end = entry.start + entry.size
-    # A decompressor reads ahead, up to one chunk: without that, the first bytes of a file would seem to come from nothing.
+    # Allow for the decompressor's read-ahead of one chunk, or the first bytes of a file would have an infinite ratio.
     before = stream.consumed() - CHUNK_BYTES
 
     def read(count: int) -> bytes:
@@ -247,7 +247,7 @@ def _unpacked(stream: _Plain | _Packed, entry: _Entry) -> bytes:
 
 
 def _entries(stream: _Plain | _Packed) -> Iterator[_Entry]:
-    """Walk the headers; raise `Stopped` where they end otherwise than by the end mark."""
+    """Yield the entries, and raise `Stopped` if the archive does not end with an end marker."""
     extended: dict[str, str] = {}
     while any(block := _exactly(stream, _BLOCK)):
         try:
@@ -262,7 +262,7 @@ def _entries(stream: _Plain | _Packed) -> Iterator[_Entry]:
         kind = _kind(info, name, size, extended)
         _skip_sparse_map(stream, info, block)
         start = stream.position
-        # What carries data is decided as GNU tar and `tarfile` do: an unknown kind is taken for a file.
+        # As in GNU tar and `tarfile`, an entry of unknown type is assumed to have data.
         stored = size if info.isreg() or info.type not in tarfile.SUPPORTED_TYPES else 0
         _check_size(stored)
         yield _Entry(name=name, kind=kind, start=start, size=stored)
@@ -289,7 +289,7 @@ def _skip_sparse_map(stream: _Plain | _Packed, info: tarfile.TarInfo, block: byt
 
 
 def _extension(stream: _Plain | _Packed, info: tarfile.TarInfo) -> dict[str, str]:
-    """Read what a header says about the next one. A global header only ever carries comments, and is passed over."""
+    """Read an extended header, which describes the next entry. Global headers hold only comments and are ignored."""
     _check_size(info.size)
     if info.size > _EXTENSION_BYTES_MAX:
         raise Stopped("a name or header in the archive is over 64 KiB, and nothing after it was read")

@@ -1,6 +1,6 @@
-"""A text as a blog or a word processor typeset it -> the text as the command printed it.
+"""Undoes the typography that blogs and word processors apply to command output.
 
-Unlike `unwrapping.py`, this is never done to what people write themselves, in which dashes and quotation marks are meant.
+Unlike `unwrapping.py`, this is never applied to hand-written files, whose dashes and quotation marks are intentional.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ _SIGNS = str.maketrans(
 
 
 def plain_signs(data: bytes) -> bytes:
-    """Return the text with straight quotes, and with hyphens for dashes: three for an em dash, two for an en dash in a rule or an option.
+    """Restore straight quotes and hyphens: three for an em dash, and two for an en dash in a ruler line or an option.
 
     >>> plain_signs("\u2014\u2014- a \u2013 b \u2013full ID=\u201d9\u2033".encode())
     b'------- a - b --full ID="9"'
@@ -26,7 +26,7 @@ def plain_signs(data: bytes) -> bytes:
 
 
 def single_spaced(data: bytes) -> tuple[bytes, list[int]] | None:
-    """Return a text that has an empty line after most of its lines without these, and the number that each line had; else `None`.
+    """Return double-spaced text without its empty lines, and each line's original number. Return `None` for other text.
 
     >>> single_spaced(b"a\\n\\nb\\n\\n\\n\\nc\\n")
     (b'a\\nb\\n\\nc\\n', [1, 3, 5, 7])

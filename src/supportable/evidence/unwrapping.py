@@ -1,9 +1,8 @@
-"""Bytes as somebody has them -> the same text without what terminals, mail programs, web pages and tickets added to it.
+"""Removes what terminals, email programs, web pages and ticket systems add to text.
 
-In: one file. Out: UTF-8 without a mark, without colours and no-break blanks, and without a prefix that its lines share (quotation
-marks of mail, indentation, line numbers, times). No line is added or taken away, so that every reader cites the
-lines of the file as it was given. This looks at every file, so a clean one costs a few searches and is never
-copied.
+The result is UTF-8 without a byte-order mark, colour codes, non-breaking spaces or a common line prefix (email quoting, indentation, line
+numbers, timestamps). No line is added or removed, so readers cite the original line numbers. This runs on every file, so a clean file costs
+only a few searches and is not copied.
 """
 
 from __future__ import annotations
@@ -17,9 +16,9 @@ from supportable.facts.patterns import lazy_pattern
 
 _UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 _DECLARED = lazy_pattern(rb"""\A(\s{0,20}<\?xml[^>]{0,80}?)\sencoding=["'][\w.-]{1,40}["']""")
-# Colours and other sequences of terminals (ECMA-48, 5.4), titles of windows, and a character that was struck over.
+# Terminal control sequences (ECMA-48, 5.4), window titles, and characters erased by a backspace.
 _TERMINAL = lazy_pattern(rb"\x1b\[[0-?]{0,40}[ -/]{0,8}[@-~]|\x1b\][^\x07\x1b\n]{0,300}(?:\x07|\x1b\\)|\x1b[()][0-9A-B]|.\x08")
-# No-break, narrow no-break, en, em and figure blanks; marks without a width are nothing at all.
+# Non-breaking, narrow non-breaking, en, em and figure spaces become spaces. Zero-width characters are removed.
 _BLANKS = lazy_pattern(b"\xc2\xa0|\xe2\x80\xaf|\xe2\x80[\x82\x83\x87]")
 _NO_WIDTH = lazy_pattern(b"\xe2\x80[\x8b\x8e\x8f]|\xe2\x81\xa0|\xef\xbb\xbf")
 _TRAILING = lazy_pattern(rb"[ \t]+(?=\r?(?:\n|\Z))")
@@ -28,24 +27,24 @@ _NUMBER = lazy_pattern(rb"[ \t]{0,8}([0-9]{1,6})(?:[:.)|][ \t]?|\t|[ ]{1,2}|(?=\
 _CLOCK = rb"[0-9]{1,2}:[0-9]{2}:[0-9]{2}(?:[.,:][0-9]{1,9})?(?: [AP]M)?(?:Z|[+-][0-9]{2}:?[0-9]{2}| UTC)?"
 _DAY = rb"(?:[0-9]{1,4}[-/.][0-9]{1,2}[-/.][0-9]{1,4}[T_ ]|(?:[A-Z][a-z]{2} )?[A-Z][a-z]{2} [ 0-9]?[0-9] )"
 _LEVEL = rb"(?: (?:- )?\[?(?:INFO|DEBUG|NOTICE|info|debug)\]?(?::| -)?)"
-# The time as terminals, `ts`, jobs and loggers write it; syslog and the journal add machine and program.
+# Timestamps as written by terminals, `ts`, CI jobs and loggers. syslog and the journal add the host and program.
 _TIME = lazy_pattern(
     rb"(?:\[?%b?%b(?: [0-9]{4}(?=\]))?\]?:?%b?|\[ {0,8}[0-9]{1,10}\.[0-9]{3,6}\])(?:[ \t]|(?=\r?(?:\n|\Z)))" % (_DAY, _CLOCK, _LEVEL)
 )
 _PROGRAM = lazy_pattern(rb"(?:\||[\w.-]{1,255} [\w./-]{1,80}(?:\[[0-9]{1,10}\])?:)(?:[ \t]|(?=\r?\Z))")
 _LARGEST = 1024 * 1024
-"""Nobody pastes more, and to look at each line of a long log takes time."""
+"""Larger files are not pasted text, and checking each line of a long log is slow."""
 
 
 def unwrapped(evidence: Evidence) -> Evidence:
-    """Return the text with the same lines and nothing around them; a file that has nothing around it is returned itself.
+    """Return the cleaned text, with the same number of lines. A clean file is returned as the same object.
 
     >>> unwrapped(Evidence("a", b"> OS:\\xc2\\xa0a\\n> \\n> b\\n")).data
     b'OS: a\\n\\nb\\n'
     """
     data = evidence.data
     if encoding := _utf_16(data):
-        # Zero bytes after the end may be odd in number.
+        # There can be an odd number of trailing NUL bytes.
         text = data[: len(data) - len(data) % 2].decode(encoding, "replace")
         data = _DECLARED.sub(rb"\1", text.encode("utf-8", "replace"), count=1)
     elif data.startswith(codecs.BOM_UTF8):
@@ -53,12 +52,12 @@ def unwrapped(evidence: Evidence) -> Evidence:
     if data.endswith(b"\0") and 0 < data.find(b"\0") == len(data.rstrip(b"\0")):
         data = data.rstrip(b"\0")
     if b"\0" in data[:8192] or (is_document(data) and not _pasted(data[:8192])):
-        # XML and JSON say themselves where a value begins and ends; what is no text stays what it is.
+        # Leave binary data unchanged, and also XML and JSON, which delimit their own values.
         return evidence._replace(data=data) if data is not evidence.data else evidence
     if b"\n" not in data and b"\r" in data:
         data = data.replace(b"\r", b"\n")
     if data.startswith((b"```yaml", b"```yml", b"```json")) and data.count(b"```") == 2 and data.rstrip().endswith(b"\n```"):
-        # One document with nothing but its fence; a page that shows one among other things is read output by output.
+        # A single fenced document. A page that also has other content is read output by output.
         data = data[data.index(b"\n") : data.rindex(b"```")]
     if b"\x1b" in data or b"\x08" in data:
         data = _TERMINAL.sub(b"", data)
@@ -69,13 +68,13 @@ def unwrapped(evidence: Evidence) -> Evidence:
         if b" \n" in data or b"\t\n" in data or b" \r\n" in data:
             data = _TRAILING.sub(b"", data)
         if b"<?xml" in data[1:200]:
-            # Nothing may stand before the declaration, so the empty lines go after it.
+            # The XML declaration must come first, so move the empty lines after it.
             data = re.sub(rb"\A(\s+)(<\?xml[^>\n]{0,200}>)", rb"\2\1", data)
     return evidence._replace(data=data) if data is not evidence.data else evidence
 
 
 def _utf_16(data: bytes) -> str | None:
-    """Return the encoding of a text in UTF-16; without a mark it shows by the zero byte beside each of its first letters."""
+    """Return the UTF-16 variant of a text, or `None`. Without a byte-order mark, it is detected from alternating NUL bytes."""
     if data.startswith(_UTF_16):
         return "utf-16"
     start = data[:64]
@@ -87,19 +86,19 @@ def _utf_16(data: bytes) -> str | None:
 
 
 def is_document(data: bytes) -> bool:
-    """Whether a text begins as XML or JSON does, and not with the mark of a ticket or a page."""
+    """Whether a text starts like XML or JSON, and not with ticket or HTML markup."""
     start = data[:200].lstrip()
     return start.startswith((b"<", b"{")) and not start.startswith((b"{code", b"{noformat", b"<pre", b"<code>", b"<details>"))
 
 
 def _pasted(head: bytes) -> bool:
-    """Whether a document has what no program writes into its markup: colours, no-break blanks, something before its declaration."""
+    """Whether a document shows signs of pasting: colour codes, non-breaking spaces in markup, or spaces before its declaration."""
     odd = b"\xc2\xa0" in head and re.search(rb'(?:\n *|<[\w?-]{1,60}|":)\xc2\xa0', head) is not None
     return odd or b"\x1b" in head or (head[:1].isspace() and head.lstrip().startswith(b"<?xml"))
 
 
 def _without_entities(data: bytes) -> bytes:
-    """Put back the signs that a web page wrote as HTML does; a text with XML in it needs them as they are."""
+    """Decode common HTML entities, unless the text contains XML, which needs them."""
     if (
         b"&" in data
         and b'="' not in data.partition(b"<")[2]
@@ -112,7 +111,7 @@ def _without_entities(data: bytes) -> bytes:
 
 
 def _without_prefix(data: bytes) -> bytes:
-    """Take off what all lines begin with; one after the other, since a quoted text may be indented."""
+    """Remove the prefixes that all lines share, repeatedly, because quoted text can also be indented."""
     for _ in range(3):
         first = data[:400].lstrip(b"\r\n")[:1]
         shorter = data
@@ -128,7 +127,7 @@ def _without_prefix(data: bytes) -> bytes:
 
 
 def _without_quotation(data: bytes) -> bytes:
-    """Take the marks from a quoted mail, and the line that introduces it; a text with a few such lines is no quotation."""
+    """Remove email quote marks and the line that introduces the quote. A few such lines do not count as a quote."""
     lines = data.split(b"\n")
     marks = [_QUOTED.match(line) for line in lines]
     quoted = [found[0].count(b">") for found in marks if found is not None]
@@ -145,7 +144,7 @@ def _without_quotation(data: bytes) -> bytes:
 
 
 def without_times(evidence: Evidence) -> Evidence:
-    """Return a text without the time, or the beginning of a line of syslog, that each of its lines has; any other text as it is.
+    """Remove a timestamp or syslog prefix if every line has one. Other text is returned unchanged.
 
     >>> without_times(Evidence("a", b"2026-05-01T10:00:01Z a: 1\\n2026-05-01T10:00:01Z   b: 2\\n")).data
     b'a: 1\\n  b: 2\\n'
@@ -155,7 +154,7 @@ def without_times(evidence: Evidence) -> Evidence:
     lines = _without(_TIME.match, evidence.data.split(b"\n"))
     if lines is None:
         return evidence
-    # After another time than syslog's, one line or lines with different beginnings only look like it (`Cluster name: a`).
+    # After a non-syslog timestamp, text such as `Cluster name: a` only resembles a host and program, unless several lines share it.
     beginnings = [line.partition(b" ")[0] for line in lines if line.strip()]
     if evidence.data[:1].isalpha() or len(set(beginnings)) == 1 < len(beginnings):
         lines = _without(_PROGRAM.match, lines) or lines
@@ -163,13 +162,13 @@ def without_times(evidence: Evidence) -> Evidence:
 
 
 def _has_time(line: bytes) -> bool:
-    # The pattern takes a millisecond to compile, and few texts have the digits of a time so early.
+    # Check cheaply first: the pattern takes a millisecond to compile, and few texts start with a time.
     likely = line.startswith(b"[") or any(map(bytes.isdigit, line[:48].split(b":")[1:2]))
     return likely and _TIME.match(line) is not None
 
 
 def _without(prefix: Callable[[bytes], re.Match[bytes] | None], lines: list[bytes]) -> list[bytes] | None:
-    """Return the lines without a prefix, `None` unless each that is not empty has it."""
+    """Return the lines without a prefix, or `None` unless every non-empty line has it."""
     found = list(map(prefix, lines))
     if any(match is None and line.strip() for match, line in zip(found, lines, strict=True)):
         return None
@@ -177,16 +176,16 @@ def _without(prefix: Callable[[bytes], re.Match[bytes] | None], lines: list[byte
 
 
 def lines_of_log(data: bytes) -> int:
-    """Return how many lines a text has before the first that is neither empty nor begins with a time."""
+    """Return the number of leading lines that are empty or start with a timestamp."""
     return next((at for at, line in enumerate(data.split(b"\n")) if line.strip() and not _has_time(line)), 0)
 
 
 def _without_numbers(data: bytes) -> bytes:
-    """Take off the numbers of lines, where each line that is not empty has one and they go on by one."""
+    """Remove line numbers, if every non-empty line has one and they are consecutive."""
     lines = data.split(b"\n")
     found = [_NUMBER.match(line) for line in lines]
     numbers = [int(match[1]) - at for at, match in enumerate(found) if match is not None]
-    # One or two numbers may be values, unless they stand as `cat -n` and `nl` put them.
+    # One or two numbers may be data, unless they are formatted as by `cat -n` or `nl`.
     if len(numbers) < 3 and re.match(rb" {2,8}1(?:\t|  )\s{0,80}\S", data) is None:
         return data
     if len(set(numbers)) != 1 or any(match is None and line.strip() for match, line in zip(found, lines, strict=True)):
@@ -195,7 +194,7 @@ def _without_numbers(data: bytes) -> bytes:
 
 
 def _without_indentation(data: bytes) -> bytes:
-    """Take off the blanks that all lines begin with."""
+    """Remove the indentation that all lines share."""
     lines = data.split(b"\n")
     filled = [line for line in lines if line.strip()]
     blanks = filled[0][: len(filled[0]) - len(filled[0].lstrip(b" \t"))][:80] if filled else b""

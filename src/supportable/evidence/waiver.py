@@ -1,8 +1,4 @@
-"""A waiver: an issuer's written exception to one clause, as its holder wrote it down.
-
-In: nothing (values). Out: `Waiver`, and `ending`, which reads the end with its time zone. Whether a waiver counts for a
-deployment on a day is said in `verdict/waivers`.
-"""
+"""The data type for a waiver: a vendor's written exception to one rule. `verdict/waivers` decides whether it applies."""
 
 from __future__ import annotations
 
@@ -11,16 +7,16 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Ending(NamedTuple):
-    """The last day that is covered from its first to its last minute, in the zone of the waiver; and the first moment after it (UTC)."""
+    """The last fully covered date in the waiver's time zone, and the moment of expiry in UTC."""
 
     last_day: str
     over_at: str
 
 
 class Waiver(NamedTuple):
-    """`deployments` are the names it was given for, empty for every one; `leaves` a tier of the issuer, empty for its best.
+    """A waiver for `deployments` (empty means all) that leaves the issuer's tier `leaves` (empty means the highest).
 
-    `granted` is a day, `until` the end as written, `clause_digest` says how the clause read when the issuer made the exception.
+    `granted` is a date, `until` is the end as written, and `clause_digest` identifies the clause's content when the waiver was granted.
     """
 
     clause: str
@@ -41,7 +37,7 @@ _LAST_MINUTE = (23, 59)
 
 
 def ending(text: str) -> Ending:
-    """Read a day or a moment with its offset from UTC, as XML Schema and RFC 3339 write them; raise `ValueError` without one.
+    """Parse a date or time with a UTC offset (XML Schema, RFC 3339). Raise `ValueError` if it is invalid or has no offset.
 
     >>> ending("2026-12-31+01:00")
     Ending(last_day='2026-12-31', over_at='2026-12-31T23:00:00Z')

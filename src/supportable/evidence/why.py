@@ -1,4 +1,4 @@
-"""The use case of `supportable facts --why`: evidence and the name of a field -> how its value came about, as text or JSON."""
+"""Implements `supportable facts` and its options `--why` and `--fields`."""
 
 from __future__ import annotations
 

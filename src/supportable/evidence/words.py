@@ -1,4 +1,4 @@
-"""How facts, and the files that were read, are put into words in every report."""
+"""Formats facts and lists of files for reports."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def shown(fact: Fact) -> str:
 
 
 def slot_name(field: str, item: str | None) -> str:
-    """Return the name of a fact that is missing."""
+    """Return the display name of a missing fact."""
     if field in LISTINGS:
         return f"the complete list of {field}"
     return field if item is None else f"{field} of {printable(item)}"
@@ -33,7 +33,7 @@ def collect(field: str) -> str:
 
 
 def read_in_words(read: tuple[tuple[str, str], ...], silent: tuple[str, ...] = ()) -> str:
-    """Return which files were read: by name when they are few, else how many by each reader; and those of them that hold no fact."""
+    """Summarise the files read, by name if there are few and otherwise by reader, and mention those without facts."""
     if not read:
         return "nothing"
     if len(read) <= 4:

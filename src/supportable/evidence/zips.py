@@ -1,7 +1,7 @@
-"""Zip archives: an open file in, its members out, ordered by name.
+"""Reads the members of a zip archive in name order.
 
-Only stored and deflated members are read: the standard library unpacks the other methods without a bound on memory.
-A backslash in a name separates directories, because Windows tools wrote it so for years.
+Only stored and deflated members are read, because the standard library decompresses other methods without a memory limit. Backslashes in
+names are directory separators, as Windows tools wrote them for years.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ _FAULTS = (
 
 
 class _Counted:
-    """A file that counts what is read from it and refuses the one huge read: a table of contents of any claimed size."""
+    """A file wrapper that counts the bytes read and rejects an oversized central directory."""
 
     def __init__(self, file: BinaryIO) -> None:
         self._file = file
@@ -48,7 +48,7 @@ class _Counted:
         self.seek, self.tell, self.seekable = file.seek, file.tell, file.seekable
 
     def read(self, size: int = -1) -> bytes:
-        # `ZipFile` reads the last 64 KiB without saying how much it wants.
+        # `ZipFile` reads the last 64 KiB without passing a size.
         data = self._file.read(CONTENTS_BYTES_MAX + 1 if size < 0 else min(size, CONTENTS_BYTES_MAX + 1))
         if len(data) > CONTENTS_BYTES_MAX:
             raise Stopped(f"its table of contents is over {size_text(CONTENTS_BYTES_MAX)}")
@@ -57,7 +57,7 @@ class _Counted:
 
 
 def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
-    """Yield what a zip holds; nothing it holds can make this raise."""
+    """Yield the members of a zip archive. Malformed content never raises an exception."""
     counted = _Counted(file)
     try:
         archive = ZipFile(counted)
@@ -69,7 +69,7 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
         return
     seen: set[str] = set()
     with archive:
-        # `filename` ends at a zero byte; `orig_filename` is what the archive really says.
+        # `filename` is cut at a NUL byte; `orig_filename` is the name as stored.
         for info in sorted(archive.infolist(), key=lambda info: reading_order(*info.orig_filename.replace("\\", "/").split("/"))):
             if info.orig_filename.endswith(("/", "\\")) and info.file_size == 0:
                 continue

@@ -1,4 +1,4 @@
-"""Keeps a machine from counting twice where one source knows the nodes by their IP addresses and another by their names."""
+"""Prevents a node from being counted twice when one source lists IP addresses and another lists names."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ def is_address(name: str) -> bool:
 
 
 def by_name(observations: list[Observation], listed: list[Listed]) -> tuple[list[Observation], list[Listed]]:
-    """Return both without the nodes that are only an address, if other nodes have names.
+    """Return the observations and lists without address-only nodes, if other nodes have names.
 
-    A list of addresses then still tells how many nodes there are: it becomes the named ones and a placeholder for each of the rest.
+    A list of addresses still gives the node count, so it is replaced by the named nodes plus a placeholder for each remaining one.
     """
     about = [observation for observation in observations if observation.item and observation.field.partition(".")[0] == "nodes"]
     lists = [source for source in listed if source.listing == "nodes"]

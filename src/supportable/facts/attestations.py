@@ -1,7 +1,6 @@
-"""Attestations: what somebody certified on a day, how old that is, and the changes that it came after.
+"""Computes the age of attestations (validation runs, catalogue checks) and whether a validation followed each change.
 
-In: facts of a deployment. Out: the age of each attestation, and for every dated change whether the last complete validation was made
-after it. Which run a change calls for is the policy's (the re-validation table); only the order of days is said here.
+This module only compares dates. The policy's re-validation table decides which kind of run a change requires.
 """
 
 from __future__ import annotations
@@ -12,11 +11,11 @@ from supportable.facts.fact import Fact, Known, Unknown
 from supportable.facts.tuples import NamedTuple
 
 MADE_ON = {"cluster.validation": "cluster.validated_on", "hardware.catalog_listing": "hardware.catalog_checked_on"}
-"""The field that says when each attestation was made."""
+"""The field that holds the date of each attestation."""
 
 
 class Age(NamedTuple):
-    """One attestation that a day is known of: its field and value, the day it was made, and its age in days on the day judged for."""
+    """A dated attestation: its field, value, date, and age in days on the evaluation date."""
 
     field: str
     value: str
@@ -25,7 +24,7 @@ class Age(NamedTuple):
 
 
 def ages(facts: Mapping[str, Fact], as_of: str) -> tuple[Age, ...]:
-    """Return the age of each attestation on a day; negative for one that was made later."""
+    """Return the age of each attestation on a date. The age is negative if the attestation was made later."""
     from datetime import date
 
     found = []
@@ -38,9 +37,9 @@ def ages(facts: Mapping[str, Fact], as_of: str) -> tuple[Age, ...]:
 
 
 def validation_after(change: Mapping[str, Fact], facts: Mapping[str, Fact]) -> Fact | None:
-    """Return what the days say about which validation followed a change, `None` where somebody said it or a day is not known.
+    """Derive from the dates which validation followed a change. Return `None` if that is already stated or a date is unknown.
 
-    A complete run of a later day covers the change. One of the same day or an earlier one leaves open whether a smaller run followed.
+    A full run on a later date covers the change. After a full run on the same or an earlier date, a smaller run may still have followed.
     """
     made, validated = change.get("changes.made_on"), facts.get("cluster.validated_on")
     if "changes.validated_by" in change or not isinstance(made, Known) or not isinstance(validated, Known):

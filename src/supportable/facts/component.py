@@ -1,4 +1,4 @@
-"""A third party's part of a deployment: its kind, product and maker, and how sentences name it."""
+"""A third-party component of a deployment: its kind, product and vendor, and how to refer to it in text."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Component(NamedTuple):
-    """One third-party component. `product` and `maker` are "" where nobody named them.
+    """A third-party component. `product` and `maker` are empty if unknown.
 
-    `kinds` are ids of `component_kinds`; the first gives the `noun` and the `party` that its maker is in a case. `issuer` is the
-    maker's id where it has a pack. `formerly` is the id that it had in a case before evidence named its product.
+    `kinds` are ids from `component_kinds`; the first determines the `noun` and the maker's role (`party`) in a case. `issuer` is the
+    maker's id if it has a pack. `formerly` is the id that the component had in a case before evidence identified its product.
     """
 
     id: str
@@ -34,14 +34,14 @@ class Component(NamedTuple):
 
     @property
     def referral(self) -> str:
-        """The act that refers the customer to its maker."""
+        """The id of the action that refers the customer to the component's maker."""
         return f"refer-to-{self.party}"
 
     def has_id(self, name: str) -> bool:
         return name in (self.id, self.formerly)
 
     def fill(self, text: str) -> str:
-        """Return a sentence with the names in place of `{component}` and `{maker}`.
+        """Return the text with `{component}` and `{maker}` replaced by their names.
 
         >>> CLUSTER_SERVICE.fill("ask {maker}")
         'ask the vendor of the cluster service'
@@ -49,14 +49,14 @@ class Component(NamedTuple):
         return self.vendor.join(part.replace("{component}", self.name) for part in text.split("{maker}"))
 
     def plain(self) -> dict[str, Any]:
-        """Return it as JSON values."""
+        """Return the component as JSON-compatible values."""
         return {name: value for name, value in {**self._asdict(), "kinds": list(self.kinds)}.items() if value or name != "formerly"}
 
 
 def component_from(plain: Mapping[str, Any]) -> Component:
-    """Return the component that `Component.plain` wrote."""
+    """Rebuild a component from the output of `Component.plain`."""
     return Component(**{**{name: plain[name] for name in Component._fields if name in plain}, "kinds": tuple(plain["kinds"])})
 
 
 CLUSTER_SERVICE = Component("cluster-service", ("cluster-service",), "cluster service", "cluster-vendor")
-"""What a case is about where nothing else is named. A deployment has one cluster service, so this is its id whatever the product."""
+"""The default subject of a case. A deployment has one cluster service, so the id is the same for every product."""

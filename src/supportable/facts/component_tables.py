@@ -1,4 +1,4 @@
-"""The tables `component_kinds` and `third_party_products` of the vocabularies, and the names by which their entries are found."""
+"""The vocabulary tables `component_kinds` and `third_party_products`, with lookup by name."""
 
 from __future__ import annotations
 
@@ -14,14 +14,15 @@ from supportable.facts.vocabulary import all_names, per_catalogue, table
 FieldValues = Mapping[str, Value | _Absent]
 
 _WORDS_MAX = 6
-"""In the name of a product."""
+"""The maximum number of words in a product name."""
 
 
 class ComponentKind(NamedTuple):
-    """A kind of third-party component. `party` is what its maker is in a case.
+    """A kind of third-party component. `party` is its maker's role in a case.
 
-    Facts that pass `shown_by` show that one is there, except on a node where `unless` holds. A listed one `implies` facts, and
-    `other_product` too if its product is in no table. `without` replaces facts after its removal. Of a `single` kind there is one at most.
+    A component of this kind is present if the facts satisfy `shown_by`, except on nodes that satisfy `unless`. Listing one sets the facts
+    in `implies`, plus `other_product` if its product is in no table. `without` holds the facts that apply after its removal. A deployment
+    has at most one component of a `single` kind.
     """
 
     id: str
@@ -38,10 +39,10 @@ class ComponentKind(NamedTuple):
 
 
 class Product(NamedTuple):
-    """A third party's product. It is there where its `fact` is true and `when` holds, and has the names of that fact's value too.
+    """A third-party product. It is present if its `fact` is true and `when` holds; the names of that fact's value also identify it.
 
-    It is no third party's product to its `issuer`, nor to those in `shipped_by`. An entry with a `noun` in place of a `name` stands for
-    a product that the facts do not name.
+    It is not third-party software for its `issuer` or for the vendors in `shipped_by`. An entry with a `noun` instead of a `name`
+    represents a product that the facts do not identify.
     """
 
     id: str
@@ -65,12 +66,12 @@ def component_kinds() -> tuple[ComponentKind, ...]:
 
 
 def products() -> tuple[Product, ...]:
-    """Return the products, those of a user's packs first."""
+    """Return the products, starting with those from user packs."""
     return table("third_party_products")
 
 
 def slug(text: str) -> str:
-    """Return a name as an id.
+    """Convert a name to an id.
 
     >>> slug("Acme Shield 2.0 (x64)")
     'acme-shield-2-0-x64'
@@ -79,7 +80,7 @@ def slug(text: str) -> str:
 
 
 def name_key(text: str) -> str:
-    """Return what makes two names the same: case, punctuation, spaces and a leading article do not count."""
+    """Return a comparison key for a name, ignoring case, punctuation, spaces and a leading article."""
     return re.sub(r"^(the|an?)-", "", slug(text)).replace("-", "")
 
 
@@ -105,7 +106,7 @@ def _products_by_name() -> dict[str, Product]:
 
 
 def products_in(text: str) -> list[tuple[int, int, Product]]:
-    """Return the products that a text names, with their places; not those of a single kind, whose names are those of a field's values.
+    """Return the products mentioned in a text, with their offsets. `single` kinds are excluded, because their names are field values.
 
     >>> [(start, product.id) for start, _, product in products_in("WSFC with SIOS Data Keeper and Sophos")]
     [(10, 'datakeeper'), (31, 'sophos')]

@@ -1,6 +1,7 @@
-"""The condition tree: a closed set of nodes that every evaluator, printer and planner handles by `match`.
+"""The condition tree: a closed set of node types that evaluators, printers and planners handle with `match`.
 
-A condition is about the facts of a deployment, or of one item of a listing below `Every` and `Some`.
+A condition tests the facts of a deployment or, under `Every` and `Some`, of one item of a listing. The digests in stored waivers hash the
+`repr` of these classes, so their names and fields must not change.
 """
 
 from __future__ import annotations
@@ -17,14 +18,14 @@ from supportable.facts.tuples import NamedTuple
 
 @of_its_kind
 class Always(NamedTuple):
-    """A condition that reads nothing: `always` or `never`."""
+    """A constant condition: `always` or `never`."""
 
     truth: Truth
 
 
 @of_its_kind
 class Is(NamedTuple):
-    """The field has one of these values; `ABSENT` among them stands for `none`. An absent field equals nothing else."""
+    """The field has one of these values. `ABSENT` stands for `none`, and an absent field equals nothing else."""
 
     field: str
     values: tuple[Value | _Absent, ...]
@@ -32,7 +33,7 @@ class Is(NamedTuple):
 
 @of_its_kind
 class Order(NamedTuple):
-    """The field is `at_least`, `at_most`, `above` or `below` the bound. An absent field, or one of another family, is not."""
+    """The field is `at_least`, `at_most`, `above` or `below` the bound. False if it is absent or its value is of another family."""
 
     field: str
     operator: str
@@ -41,7 +42,7 @@ class Order(NamedTuple):
 
 @of_its_kind
 class Present(NamedTuple):
-    """The field has a value at all."""
+    """The field has a value."""
 
     field: str
 
@@ -69,7 +70,7 @@ class Not(NamedTuple):
 
 @of_its_kind
 class Every(NamedTuple):
-    """The part holds for every item; `if_empty` is the truth over a complete empty listing."""
+    """The part holds for every item. `if_empty` is the result for a complete, empty listing."""
 
     listing: str
     part: Condition
@@ -86,14 +87,14 @@ class Some(NamedTuple):
 
 @of_its_kind
 class Same(NamedTuple):
-    """All items of the field's listing have the same value; an absent value is a value of its own."""
+    """All items of the field's listing have the same value. Absence counts as a distinct value."""
 
     field: str
 
 
 @of_its_kind
 class Count(NamedTuple):
-    """The listing has `at_least`, `at_most`, `above` or `below` so many items, or an `even` or `odd` number (with the bound 0)."""
+    """The number of items is `at_least`, `at_most`, `above` or `below` the bound, or is `even` or `odd` (with bound 0)."""
 
     listing: str
     operator: str
@@ -111,13 +112,13 @@ Condition = Union[Always, Is, Order, Present, All, Any, Not, Every, Some, Same, 
 
 OPERATORS = ("at_least", "at_most", "above", "below")
 PARITIES = ("even", "odd")
-"""In the order of their remainders."""
+"""Indexed by the remainder modulo 2."""
 
 
 class Row(NamedTuple):
-    """One row: one cell a column, `None` where the row says nothing. `listed` is false for a combination that is ruled out.
+    """A matrix row with one cell per column (`None` matches anything). `listed` is false for an excluded combination.
 
-    `over`: the row listed its combination until the last of its days, and rules it out now.
+    `over` means that the row listed its combination until its end date and now excludes it.
     """
 
     id: str
@@ -128,10 +129,10 @@ class Row(NamedTuple):
 
 
 class Matrix(NamedTuple):
-    """A published table. `unlisted` is the truth for what no row mentions: FALSE a closed list, TRUE an open one.
+    """A published table. `unlisted` is the result for combinations in no row: FALSE for a closed list, TRUE for an open one.
 
-    `lapses`: after its last day a row says nothing, and what it listed is as unlisted as the rest; by default it rules that out.
-    `ended` are rows that have lapsed on the day the table stands for; they are only shown.
+    By default, an expired row excludes its combination. With `lapses`, the combination is treated as unlisted instead. `ended` holds the
+    rows that have lapsed, for display only.
     """
 
     id: str
@@ -143,21 +144,21 @@ class Matrix(NamedTuple):
 
     @property
     def dated(self) -> bool:
-        """Whether what the table says depends on the day."""
+        """Whether the table's contents depend on the date."""
         return any(row.dates != UNDATED for row in self.rows)
 
     def on(self, as_of: str, known: str) -> Matrix:
-        """Return the table as it stands for the day `as_of`, by what was known on `known`.
+        """Return the table in effect on `as_of`, using what was published by `known`.
 
-        A row that is not known yet, or not in force yet, is not there. What a row listed until a day that has passed is ruled out
-        from then on, unless rows lapse; a row that ruled something out until then is gone.
+        Rows that are unpublished or not yet in effect are omitted. An expired listing becomes an exclusion, unless rows lapse. An expired
+        exclusion is dropped.
         """
         if not self.dated:
             return self
         rows: list[Row] = []
         ended: list[Row] = []
         for row in self.rows:
-            # The three tests of `Dates`, written out: every run asks them of a thousand rows.
+            # The three `Dates` checks are inlined because every run applies them to about a thousand rows.
             since, until, published, withdrawn = row.dates
             if (since and as_of < since) or (published and known < published) or (withdrawn and withdrawn <= known):
                 continue
@@ -180,9 +181,9 @@ def compare(operator: str, left: object, right: object) -> bool:
 
 
 def count_holds(operator: str, bound: int, number: int, complete: bool) -> Truth:
-    """Return the truth of `Count` for a listing of `number` items.
+    """Evaluate `Count` for a listing of `number` items.
 
-    A partial listing can only grow: a lower bound that is reached stays reached, an upper bound that is passed stays passed.
+    A partial listing can only grow, so a lower bound that is met stays met, and an upper bound that is exceeded stays exceeded.
     """
     if operator in PARITIES:
         return UNKNOWN if not complete else TRUE if PARITIES[number % 2] == operator else FALSE
@@ -191,9 +192,9 @@ def count_holds(operator: str, bound: int, number: int, complete: bool) -> Truth
 
 
 def holds(atom: Is | Order | Present, value: Value | _Absent) -> Truth:
-    """Return the truth of a one-field condition for a field that is known or absent.
+    """Evaluate a single-field condition for a known or absent value.
 
-    UNKNOWN only for an ordering of a value that its field cannot order (a text without a version, a name that it does not list).
+    The result is UNKNOWN only if the value cannot be ordered: text that is not a version, or a name that the field does not list.
     """
     if isinstance(atom, Is):
         return TRUE if value in atom.values else FALSE
@@ -211,7 +212,7 @@ def holds(atom: Is | Order | Present, value: Value | _Absent) -> Truth:
 
 
 def shared(condition: Condition, known: dict[Condition, Condition]) -> Condition:
-    """Return the condition with equal parts made one object, over all conditions that are given the same `known`."""
+    """Return the condition with equal subtrees interned in `known`, which can be shared between conditions."""
     match condition:
         case All(parts) | Any(parts):
             condition = type(condition)(tuple(shared(part, known) for part in parts))
@@ -225,12 +226,12 @@ def shared(condition: Condition, known: dict[Condition, Condition]) -> Condition
 
 
 def conjuncts(condition: Condition) -> list[Condition]:
-    """Return the parts that all must hold, down through every `all`."""
+    """Return the parts that must all hold, flattening nested `all` nodes."""
     return [conjunct for part in condition.parts for conjunct in conjuncts(part)] if isinstance(condition, All) else [condition]
 
 
 def walk(condition: Condition) -> Iterator[Condition]:
-    """Yield the condition and everything below it."""
+    """Yield the condition and all its descendants."""
     left = [condition]
     while left:
         node = left.pop()

@@ -1,6 +1,6 @@
-"""A deployment on a day -> the deployment with the support contracts that last on it.
+"""Removes expired support contracts from a deployment.
 
-An ended contract is no support relationship. One without a last day counts; those that ended stand aside, to be named.
+A contract without an end date is active. Expired contracts are moved to `Listing.ended` so that reports can mention them.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from supportable.facts.deployment import Deployment, Item
 
 
 def with_lasting_contracts(deployment: Deployment, as_of: str) -> Deployment:
-    """Return the deployment without the contracts that ended before a day."""
+    """Return the deployment without the contracts that ended before `as_of`."""
     contracts = deployment.listing("contracts")
     lasting = tuple(contract for contract in contracts.items if as_of == NO_DAY or not _ended(contract, as_of))
     if len(lasting) == len(contracts.items):

@@ -1,7 +1,7 @@
-"""When something published counts: the days it is in force for, and the days on which it was known.
+"""The periods in which a publication is in effect and in which it is known.
 
-In: dates as texts (year-month-day). Out: whether they hold on a day. The two are apart: `--as-of` is the day a deployment is judged
-for, `--known` the day up to which publications count. Both ends of a period belong to it.
+The two are independent: `--as-of` is the evaluation date, and `--known` is the last date whose publications count. Dates are ISO strings
+(YYYY-MM-DD), and the period in effect includes both ends.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Dates(NamedTuple):
-    """In force from `since` to `until`; known from `published` until the day before `withdrawn`. `None` is no bound."""
+    """In effect from `since` to `until`; known from `published` until the day before `withdrawn`. `None` means unbounded."""
 
     since: str | None = None
     until: str | None = None
@@ -18,31 +18,31 @@ class Dates(NamedTuple):
     withdrawn: str | None = None
 
     def known_on(self, known: str) -> bool:
-        """Whether it was published by `known`, and not withdrawn yet."""
+        """Whether it was published, and not yet withdrawn, on the date `known`."""
         return (self.published is None or self.published <= known) and (self.withdrawn is None or known < self.withdrawn)
 
     def begun_by(self, as_of: str) -> bool:
-        """Whether it is in force on the day `as_of`, or was before."""
+        """Whether it took effect on or before `as_of`."""
         return self.since is None or self.since <= as_of
 
     def over_by(self, as_of: str) -> bool:
-        """Whether it has ended before the day `as_of`."""
+        """Whether it ended before `as_of`."""
         return self.until is not None and self.until < as_of
 
 
 UNDATED = Dates()
 
 NO_DAY = "9999-12-31"
-"""The default of `as_of` and `known`: everything published counts, and what can be said only of a day is not judged."""
+"""The default for `as_of` and `known`: all publications count, and date-dependent rules are not evaluated."""
 
 
 def is_day(text: str) -> bool:
-    """Whether a text is a day of the calendar, written year-month-day.
+    """Whether the text is a valid date in the format YYYY-MM-DD.
 
     >>> is_day("2026-02-28"), is_day("2026-02-29"), is_day("2026-2-1"), is_day("20260201")
     (True, False, False, False)
     """
-    # Imported here and below because most runs ask for no day of the calendar, and the command must start fast.
+    # Imported lazily, here and below, for fast startup: most runs need no date arithmetic.
     from datetime import date
 
     try:
@@ -52,7 +52,7 @@ def is_day(text: str) -> bool:
 
 
 def day_after(text: str) -> str:
-    """Return the day after; the last day there is stays.
+    """Return the next date. The maximum date is returned unchanged.
 
     >>> day_after("2026-02-28")
     '2026-03-01'
@@ -61,7 +61,7 @@ def day_after(text: str) -> str:
 
 
 def day_from(text: str, days: int) -> str:
-    """Return the day so many days later (earlier where `days` is negative), within the calendar."""
+    """Add `days` (which may be negative) to a date, clamping to the supported range."""
     from datetime import date, timedelta
 
     day = date.fromisoformat(text)

@@ -1,8 +1,10 @@
-"""Observations -> one deployment: every field a fact, every listing complete or partial.
+"""Merges observations into a deployment, with one fact per field and each listing marked complete or partial.
 
-Two sources that disagree make the fact `Unknown` and name both. A machine that a file does not name is the one on which its folder
-was collected, where a source says so, otherwise the only machine named nearest to that file, by a file or by a folder that has the name
-of a listed node (as in a `crm report`); where several are named equally near, its facts belong to nobody and are reported as such.
+If two sources disagree, the fact is `Unknown` and cites both.
+
+A file without a host name is assigned to the machine on which its folder was collected, if a manifest records that. Otherwise it is
+assigned to the only machine named nearest to it, by a file or by a folder with a listed node's name (as in a `crm report`). If several
+machines are equally near, its observations are reported as unattributed.
 """
 
 from __future__ import annotations
@@ -39,17 +41,17 @@ from supportable.facts.tuples import NamedTuple
 from supportable.facts.versions import version_key
 
 Values = dict[str, Value | _Absent]
-"""Known and absent fields only; a field that is not in it is unknown."""
+"""The values of known and absent fields. Unknown fields are omitted."""
 
 _Said = TypeVar("_Said", bound=Observation | Unrecognised)
 
-# Each pattern begins where a run of letters does, and takes addresses that hang together as one: else a long word costs its square.
+# To avoid quadratic time on long words, the pattern starts only at the beginning of a word and consumes adjoining addresses at once.
 _MAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]+(?:[\w.+-]*@[\w-]+\.[\w.-]+)*")
 _SECRET = re.compile(r"(?i)(pass(word|wd)?|secret|token|api.?key|community)\s*[=:]\s*\S+")
 
 
 class Item(NamedTuple):
-    """One item of a listing (one node): its name and its facts by full field name."""
+    """An item of a listing, such as a node, with its facts by full field name."""
 
     name: str
     facts: Mapping[str, Fact]
@@ -60,7 +62,7 @@ class Item(NamedTuple):
 
 
 class Listing(NamedTuple):
-    """The items that were found, and whether they are all; `reason` says why not. `ended` are contracts that no longer count."""
+    """The items found and whether the list is complete; `reason` explains why not. `ended` holds expired contracts."""
 
     items: tuple[Item, ...] = ()
     complete: bool = False
@@ -70,12 +72,12 @@ class Listing(NamedTuple):
 
     @property
     def disputed(self) -> bool:
-        """Whether two sources disagree on which there are."""
+        """Whether two sources disagree on the list of items."""
         return self.reason.startswith(DISAGREE)
 
 
 class Deployment(NamedTuple):
-    """All facts about one clustered workload. A field that is not in `facts` was not looked at."""
+    """All facts about one clustered application. A field that is not in `facts` is unknown."""
 
     name: str
     facts: Mapping[str, Fact] = {}
@@ -83,9 +85,9 @@ class Deployment(NamedTuple):
     unattributed: tuple[Observation, ...] = ()
     values: Values = {}  # noqa: RUF012 - as above
     words: tuple[Words, ...] = ()
-    """What people typed and what it was taken for, each once."""
+    """The distinct phrases that the user typed, with their interpretations."""
     collected: tuple[Collected, ...] = ()
-    """The bundles of `collect` among its evidence."""
+    """The `collect` bundles in the evidence."""
 
     def fact(self, name: str) -> Fact:
         return self.facts.get(name, NOT_LOOKED_AT)
@@ -103,12 +105,12 @@ def deployment_of(
     listings: Mapping[str, Listing] | None = None,
     unattributed: tuple[Observation, ...] = (),
 ) -> Deployment:
-    """Return a deployment from ready facts."""
+    """Build a deployment from existing facts."""
     return Deployment(name=name, facts=_Facts(facts), listings=listings or {}, unattributed=unattributed, values=values_of(facts))
 
 
 class _Facts(dict[str, Fact]):
-    """Facts by field, with the reads of them that findings show: made once, not for every verdict."""
+    """Facts by field, which also cache their `Read` objects so that verdicts can share them."""
 
     @cached_property
     def reads(self) -> dict[str, Read]:
@@ -116,7 +118,7 @@ class _Facts(dict[str, Fact]):
 
 
 def reads_of(facts: Mapping[str, Fact]) -> Mapping[str, Read]:
-    """Return each fact of the whole deployment as what a finding shows of it, by field."""
+    """Return a `Read` for each deployment-level fact, by field."""
     return facts.reads if isinstance(facts, _Facts) else _reads_of(facts)
 
 
@@ -130,7 +132,7 @@ def values_of(facts: Mapping[str, Fact]) -> Values:
 
 
 def assemble(name: str, observations: Iterable[Observation | Listed | Collected | Words | Unrecognised]) -> Deployment:
-    """Return the deployment that these observations, in their order, add up to.
+    """Build a deployment from observations, in the given order.
 
     >>> made = assemble("a", [Observation("cluster.service", "mscs", Source("a.yaml", 2))])
     >>> made.fact("cluster.service")
@@ -188,13 +190,13 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
 
 
 def _as_its_cluster_calls_it(entries: _Said, bundle: Collected) -> _Said:
-    """Return what a file of a bundle says of the bundle's own host as said of its node, so that the machine does not count twice."""
+    """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
     own = entries.item and entries.field.startswith("nodes") and item_key("nodes", entries.item) == item_key("nodes", bundle.host)
     return cast("_Said", entries._replace(item=bundle.machine)) if own and bundle.folder in _folders(entries.source.file) else entries
 
 
 def _leave_unknown(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Observation | Unrecognised]) -> None:
-    """Give what was not recognised to its node; it makes no node, and gives way to a value: somebody may say what a system counts as."""
+    """Record unrecognised values as unknown facts of existing nodes. A known value wins, so that users can override them."""
     for entry in entries:
         if isinstance(entry, Unrecognised) and (own := nodes.get(item_key("nodes", entry.item))) is not None:
             own.setdefault(entry.field, Unknown(redacted(entry.reason), (entry.source,)))
@@ -203,16 +205,16 @@ def _leave_unknown(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Obser
 def _imply(components: Sequence[Mapping[str, Fact]], whole: dict[str, Fact], nodes: Sequence[dict[str, Fact]]) -> bool:
     if not components:
         return False
-    # Imported here because most deployments list none, and the command must start fast.
+    # Imported lazily for fast startup: most deployments list none.
     from supportable.facts.named_components import add_implied
 
     return add_implied(components, whole, nodes, IS_LISTED)
 
 
 def derive(deployment: Deployment, *, for_answer: bool = False) -> Deployment:
-    """Return the deployment with the facts that follow from its own (`derived.py`); each names what it rests on.
+    """Return the deployment with its derived facts (see `derived.py`), each citing the sources it was derived from.
 
-    `assemble` has done so for all that follows by definition. With `for_answer` comes what is usual, which the answer may count on and a
+    `assemble` already adds the facts that follow by definition. `for_answer` also adds typical values, which the answer may assume but a
     verdict may not.
 
     >>> derive(deployment_of("a", {"workload.topology": Known("database-availability-group")})).fact("cluster.service")
@@ -231,7 +233,7 @@ def derive(deployment: Deployment, *, for_answer: bool = False) -> Deployment:
 
 
 def item_key(listing: str, name: str) -> str:
-    """Return what makes two names the same item: nodes are the same by their host name, without domain and case.
+    """Return the key that identifies an item. Nodes are compared by host name, ignoring domain and case.
 
     >>> item_key("nodes", "EXN1.contoso.local")
     'exn1'
@@ -263,7 +265,7 @@ def _listing(listing: str, items: tuple[Item, ...], sources: list[Listed]) -> Li
 
 
 def fact_of(observations: Sequence[Observation]) -> Fact:
-    """Return what observations of one field of one item add up to; there is at least one."""
+    """Merge one or more observations of the same field and item into a fact."""
     name = observations[0].field
     if len(observations) == 1:
         value, source = observations[0].value, observations[0].source
@@ -295,7 +297,7 @@ def _shown(name: str, value: Value | _Absent) -> str:
 
 
 def redacted(text: str) -> str:
-    """Return the text without passwords, keys, tokens and mail addresses.
+    """Return the text without passwords, keys, tokens and email addresses.
 
     >>> redacted("password = example, ask ann@contoso.example")
     '[secret] ask [mail address]'
@@ -318,11 +320,10 @@ def _redacted(name: str, value: Value | _Absent) -> Value:
 
 
 def attributed(observations: list[_Said], listed: list[Listed], collected: Sequence[Collected]) -> tuple[list[_Said], list[_Said]]:
-    """Give the observations about "this machine" a name: where their folder was collected, else the only one named nearest, else listed.
+    """Assign `THIS_MACHINE` observations to a node; return the assigned observations, in order, and the remaining ones.
 
-    A folder with the name of a listed node names that one, unless a file in it names another.
-
-    Return those that belong to a machine, in their order, and the rest as they were found.
+    The node is the one that collected the folder, or else the only one named nearest to the file, or else the only one listed. A folder
+    with a listed node's name identifies that node, unless a file in it names another.
     """
     if all(observation.item != THIS_MACHINE for observation in observations):
         return observations, []
@@ -357,6 +358,6 @@ def attributed(observations: list[_Said], listed: list[Listed], collected: Seque
 
 
 def _folders(file: str) -> list[str]:
-    """The file itself and every folder above it, nearest first; the last is what the user named."""
+    """Return the file's path and those of all its parent folders, nearest first."""
     parts = file.split("/")
     return ["/".join(parts[:count]) for count in range(len(parts), -1, -1)]

@@ -1,7 +1,7 @@
-"""Adds the facts that follow from known facts, by the table `derived` of the vocabularies.
+"""Derives facts from known facts, using the vocabulary table `derived`.
 
-A fact that somebody gave wins over one that would follow. Only what follows by definition counts in a verdict; rules marked `usual` are
-for the answer alone.
+A stated fact takes precedence over a derived one. Verdicts use only facts that follow by definition; rules marked `usual` apply only to the
+answer.
 """
 
 from __future__ import annotations
@@ -20,14 +20,14 @@ from supportable.facts.vocabulary import per_catalogue, ranked
 Facts = dict[str, Fact]
 
 IS_LISTED = "it is among the third-party components"
-"""Stands in place of a rule's `why` where a listed component implies a fact."""
+"""The reason recorded when a listed component implies a fact. Stored deployments are matched against it, so it must not change."""
 
 
 class Rule(NamedTuple):
-    """Where all of `when` holds, `field` is `value`. `why` completes "follows, because ..." in a few words.
+    """If all of `when` holds, `field` has `value`. `why` is a short phrase that completes "follows, because ...".
 
-    `when` has conditions on one field each, with that field. In a rule about the whole deployment, one on a node's field asks for some
-    such node. `value_of` names the field to take the value from.
+    `when` pairs each field with a condition on it. In a deployment-level rule, a condition on a node field needs one matching node.
+    `value_of` is a field to copy the value from.
     """
 
     field: str
@@ -49,7 +49,7 @@ CLASHES: tuple[Clash, ...] = (
 
 
 def rules() -> tuple[Rule, ...]:
-    """Return the rules by rank: where two would give a field a value, the first wins."""
+    """Return the rules by rank. If two rules set the same field, the first wins."""
     return ranked("derived")
 
 
@@ -59,9 +59,9 @@ def _with_inputs(usual: bool) -> list[tuple[Rule, frozenset[str]]]:
 
 
 def to_fixed_point(apply: Callable[[Rule], bool], present: set[str], *, usual: bool = False) -> bool:
-    """Apply the rules in rounds until nothing more follows; return whether anything did.
+    """Apply the rules repeatedly until nothing changes; return whether anything was added.
 
-    `apply` returns whether a rule added something. `present` are the fields that are there: most rules test one that is not.
+    `apply` returns whether a rule added a fact. `present` holds the fields that have a value, which lets most rules be skipped.
     """
     added_at: dict[str, int] = {}
     entries, step, again = _with_inputs(usual), 0, True
@@ -78,7 +78,7 @@ def to_fixed_point(apply: Callable[[Rule], bool], present: set[str], *, usual: b
 
 
 class _Tests:
-    """The tests of all rules, a bit each, and which of them a value passes."""
+    """Assigns a bit to each distinct condition in the rules and caches which conditions a value satisfies."""
 
     def __init__(self, usual: bool) -> None:
         entries = [rule for rule, _ in _with_inputs(usual)]
@@ -91,7 +91,7 @@ class _Tests:
         self.ready = lru_cache(maxsize=4096)(self._ready)
 
     def passed(self, facts: Mapping[str, Fact]) -> int:
-        """Return the tests that these facts pass."""
+        """Return the bit mask of the conditions that these facts satisfy."""
         bits = 0
         for field in self._by_field.keys() & facts.keys():
             fact = facts[field]
@@ -103,7 +103,7 @@ class _Tests:
         return sum(bit for test, bit in self._by_field[field] if fits(test, {field: value}))
 
     def _ready(self, passed: int, after: int) -> tuple[int, Rule, list[int]] | None:
-        """Return the first rule after a place of which each test is passed: its place, itself, and the bits of its tests."""
+        """Return the index, rule and condition bits of the first rule after index `after` whose conditions are all satisfied."""
         later = enumerate(self._rules[after + 1 :], after + 1)
         return next(((place, rule, bits) for place, (needed, rule, bits) in later if needed & passed == needed), None)
 
@@ -112,7 +112,7 @@ _tests = per_catalogue(_Tests)
 
 
 def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False) -> bool:
-    """Add what follows to these facts; return whether anything did. With `usual`, also what is only usual."""
+    """Add derived facts in place and return whether anything changed. `usual` also adds typical values."""
     changed = True in [_clash(own, clash) for own in nodes for clash in CLASHES if clash[0].field in own and clash[1].field in own]
     tests, owners = _tests(usual), (whole, *nodes)
     passed = [tests.passed(facts) for facts in owners]
@@ -123,7 +123,7 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False) -> bo
             place, rule, bits = ready
             for number in range(1, len(owners)) if FIELDS[rule.field].listing else (0,):
                 given = owners[number].get(rule.field)
-                # Sources that disagree are not overruled.
+                # A derived value does not override a conflict between sources.
                 if given is not None and (not isinstance(given, Unknown) or given.sources or given.disputed):
                     continue
                 asked = (0, number) if number else range(len(owners))
@@ -136,7 +136,7 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False) -> bo
 
 
 def _concluded(rule: Rule, bits: Sequence[int], owners: Sequence[tuple[Facts, int]]) -> Fact | None:
-    """Return the fact that a rule gives, if each test is passed by the whole (the first owner) or by one of the other owners."""
+    """Return the fact that a rule derives, if each condition is satisfied by the deployment (the first owner) or by another owner."""
     sources: dict[Source, None] = {}
     for (field, _), bit in zip(rule.when, bits, strict=True):
         for facts, passed in owners:
@@ -159,7 +159,7 @@ def _holds(test: Condition, field: str, facts: Mapping[str, Fact]) -> bool:
 
 
 def follows(field: str, fact: Fact) -> bool:
-    """Return whether a fact was not observed but added by a rule."""
+    """Return whether a fact was derived rather than observed."""
     reasons = (IS_LISTED, *(rule.why for rule in rules() if rule.field == field))
     return bool(fact.sources) and all((source.place or "").endswith(reasons) for source in fact.sources)
 

@@ -1,7 +1,7 @@
-"""What evidence says: observations, and the facts they add up to.
+"""Observations, and the facts that they are merged into.
 
-An observation is what one reader found in one place. A fact is `Known`, `Absent` (known not to be there) or
-`Unknown` (not looked at, not readable, or two sources disagree); the three never stand for each other.
+An observation is one value that one reader found at one location. A fact is `Known`, `Absent` (known not to exist) or `Unknown` (no
+evidence, unreadable evidence, or conflicting sources). These three states are never interchangeable.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Source(NamedTuple):
-    """Where a fact was read: file relative to what the user named, line from 1, and the place inside (`nvpair stonith-enabled`)."""
+    """The origin of a fact: file (relative to the user's argument), 1-based line, and location in it (`nvpair stonith-enabled`)."""
 
     file: str
     line: int | None = None
@@ -27,7 +27,7 @@ class Source(NamedTuple):
 class _Absent(Enum):
     ABSENT = "absent"
 
-    # That of `Enum` is written in Python, and every look into a table of values asks for it.
+    # `Enum.__hash__` is implemented in Python, which is too slow for the many dictionary lookups.
     __hash__ = object.__hash__
 
     def __repr__(self) -> str:
@@ -35,26 +35,25 @@ class _Absent(Enum):
 
 
 ABSENT = _Absent.ABSENT
-"""The value of an observation that says: somebody looked, and it is not there."""
+"""The observed value of something that is known not to exist."""
 
 QUESTION = "your question"
 """The name of a deployment that was read from a question."""
 ASKED = "(question)"
-"""The file that facts name as their source which somebody said, in words or as an answer; the words are the place."""
+"""The source file name of facts that the user stated in a question or an answer. The source's `place` holds the user's words."""
 
 THIS_MACHINE = ""
-"""The item of an observation about the machine the file came from, when the file does not name it."""
+"""The `item` of an observation about the machine that a file came from, if the file has no host name."""
 
 Value = str | int | bool
-"""Names, texts, versions (`15.1.2375.7`) and dates (`2007-11-09`) are `str`; their field says how they compare."""
+"""Names, text, versions (`15.1.2375.7`) and dates (`2007-11-09`) are all `str`. The field determines how they compare."""
 
 
 class Observation(NamedTuple):
-    """One value of one field, as one reader found it.
+    """One value of one field, as found by one reader.
 
-    `item` is the name of the node (or contract, or change) that the field belongs to, `None` for a field of the whole
-    deployment, `THIS_MACHINE` for a node that the file does not name. Where a name was translated, `written` is what the
-    evidence says and `named_by` who says what it means.
+    `item` is the name of the node, contract or change that the field belongs to. It is `None` for a deployment-level field and
+    `THIS_MACHINE` for an unnamed node. If a name was mapped to a value, `written` is the original text and `named_by` cites the mapping.
     """
 
     field: str
@@ -66,7 +65,7 @@ class Observation(NamedTuple):
 
 
 class Unrecognised(NamedTuple):
-    """What a source says of a node's field, and none of the field's values stands for: the fact is unknown, and `reason` says why."""
+    """A value of a node field that matches none of the field's known values. The fact becomes unknown, with `reason`."""
 
     field: str
     reason: str
@@ -75,10 +74,10 @@ class Unrecognised(NamedTuple):
 
 
 class Words(NamedTuple):
-    """What somebody typed, and what it was taken for: `text` in names, `fields` by their full names.
+    """A phrase that the user typed, with its interpretation as display `text` and as `fields` by full name.
 
-    Without `fields` it was not understood; `text` then has the several things that it may mean, if any. `implied` words were not typed:
-    they stand for what a question leaves unsaid.
+    If `fields` is empty, the phrase was not recognised, and `text` lists its possible meanings, if any. `implied` phrases were not typed
+    but inferred from the question.
     """
 
     words: str
@@ -89,7 +88,7 @@ class Words(NamedTuple):
 
 
 class Listed(NamedTuple):
-    """A source that names *all* items of a listing (`nodes`), so that "every node" can become true."""
+    """A source that lists *all* items of a listing (`nodes`). Conditions on "every node" can be true only with such a list."""
 
     listing: str
     names: tuple[str, ...]
@@ -97,9 +96,9 @@ class Listed(NamedTuple):
 
 
 class Collected(NamedTuple):
-    """What the manifest of a bundle says of its folder: everything below was collected on `machine` (or `THIS_MACHINE`, without a name).
+    """A bundle manifest: all files in its folder were collected on `machine` (`THIS_MACHINE` if unnamed).
 
-    `kept` has the name and SHA-256 of each file that belongs there, below the folder; `lacking` what was not collected, and why.
+    `kept` holds the relative name and SHA-256 hash of each collected file, and `lacking` the missing items with their reasons.
     """
 
     machine: str
@@ -107,9 +106,9 @@ class Collected(NamedTuple):
     kept: tuple[tuple[str, str], ...] = ()
     lacking: tuple[tuple[str, str], ...] = ()
     host: str = ""
-    """The machine's host name, where its cluster calls it `machine`."""
+    """The host name, which can differ from the node name in `machine`."""
     unasked: tuple[str, ...] = ()
-    """The names below the folder that logging in to a database would have added."""
+    """The relative names of the items that `--login` would have added."""
 
     @property
     def folder(self) -> str:
@@ -120,9 +119,9 @@ Kind = TypeVar("Kind", bound=type)
 
 
 def of_its_kind(kind: Kind) -> Kind:
-    """Make a named tuple equal only to one of its own class, as a dataclass is.
+    """Make a named tuple compare equal only to instances of the same class, like a dataclass.
 
-    Values are named tuples because defining a frozen dataclass costs 0.4 ms of every start of the command, a named tuple a tenth of it.
+    Named tuples are used because defining a frozen dataclass adds 0.4 ms to every startup, ten times as much as a named tuple.
     """
 
     def equals(self: tuple[object, ...], other: object) -> bool:
@@ -141,7 +140,7 @@ def of_its_kind(kind: Kind) -> Kind:
 
 @of_its_kind
 class Known(NamedTuple):
-    """The evidence gives this value; `sources` are all that agree."""
+    """A value from the evidence, with all sources that agree on it."""
 
     value: Value
     sources: tuple[Source, ...] = ()
@@ -149,18 +148,18 @@ class Known(NamedTuple):
 
 @of_its_kind
 class Absent(NamedTuple):
-    """The evidence says that it is not there."""
+    """The evidence shows that the item does not exist."""
 
     sources: tuple[Source, ...] = ()
 
 
 DISAGREE = "sources disagree"
-"""How the reason of what two sources contradict each other about begins."""
+"""The prefix of the reason when sources conflict. Stored deployments are matched against it, so it must not change."""
 
 
 @of_its_kind
 class Unknown(NamedTuple):
-    """Nobody looked, nobody could read it, or `sources` disagree; `reason` says which."""
+    """There is no evidence, it is unreadable, or the `sources` disagree; `reason` says which."""
 
     reason: str
     sources: tuple[Source, ...] = ()
@@ -177,19 +176,19 @@ NOT_LOOKED_AT = Unknown("no evidence was read about it")
 
 
 class Read(NamedTuple):
-    """One fact that was read: its field (or the name of a listing), the item it belongs to, and the fact."""
+    """A fact that an evaluation used: its field (or listing name), its item, and the fact itself."""
 
     field: str
     item: str | None
     fact: Fact
 
     def __hash__(self) -> int:
-        # One field of one item has one fact; hashing the fact with its sources would cost more than all the rest.
+        # The field and item identify the fact. Hashing the fact and its sources would be much slower.
         return hash((self.field, self.item))
 
 
 class Unread(NamedTuple):
-    """A file that gave no facts, and the reason in one sentence."""
+    """A file that was not read, or not completely, with a one-sentence reason."""
 
     file: str
     reason: str

@@ -1,7 +1,7 @@
-"""Every field that a clause may name and a reader may report: its kind, its values, its meaning, how to get it.
+"""The catalogue of fields that rules can test and readers can report.
 
-`FIELDS` has them by full name (`nodes.os.release`) and is filled from the packs' vocabularies. A field below a listing belongs to each
-item of it. Ordered names compare only within one family: `rhel-9` is neither before nor after `windows-server-2003`.
+`FIELDS` maps full names (`nodes.os.release`) to fields and is filled from the pack vocabularies. A field under a listing applies to each of
+its items. Ordered names compare only within a family: `rhel-9` is neither before nor after `windows-server-2003`.
 """
 
 from __future__ import annotations
@@ -23,15 +23,14 @@ def _joined(families: tuple[tuple[str, ...], ...]) -> tuple[str, ...]:
 
 
 class Field(NamedTuple):
-    """`kind` is name, integer, boolean, version, date or text; `families` holds the values of a name, each family in order.
+    """A field. `kind` is name, integer, boolean, version, date or text; `families` holds a name field's values, each family in order.
 
-    `family_names` go with the families of an ordered field. A question that names a `feature` asks about it. A topic's `meaning` is its
-    name. A topic or field that is `like` another field has that field's values and names; `takes` limits it to the families of certain
-    releases, each from that release on.
+    `family_names` are the names of an ordered field's families. A question that mentions a `feature` is about that feature. For a topic,
+    `meaning` is its name. A field that is `like` another shares its values and names; `takes` limits them to certain families, each from a
+    given release on. `label` is the display name, and `keys` are alternative keys.
 
-    `label` is its name on the screen, and `keys` are other keys that mean it. In a `defaulted` field `none` says that nobody set the
-    option. `built_on` pairs a product with what it is built on, which may be all that a guest sees of it. In both cases a source that
-    tells the value in force, or the product, says more and is no contradiction.
+    In a `defaulted` field, `none` means that the option is not set. `built_on` pairs a product with its base product, which may be all that
+    a guest can see. In both cases, a source that gives the effective value or the specific product takes precedence without conflict.
     """
 
     name: str
@@ -62,16 +61,16 @@ class Field(NamedTuple):
         return _joined(self.families)
 
     def family(self, name: str) -> tuple[str, ...]:
-        """Return the values of a family, oldest first; none for a name that no family has."""
+        """Return the values of a family, oldest first, or an empty tuple for an unknown family."""
         return self.families[self.family_names.index(name)] if name in self.family_names else ()
 
     @property
     def comparable(self) -> bool:
-        """Whether `at_least` and its kin mean something for this field."""
+        """Whether ordering operators such as `at_least` apply to this field."""
         return self.ordered or self.kind in ("integer", "version", "date")
 
     def order_key(self, value: Value) -> OrderKey:
-        """Return what `value` is ordered by, `None` if it cannot be ordered. Keys of two families never compare."""
+        """Return the sort key of `value`, or `None` if it cannot be ordered. Keys from different families must not be compared."""
         if self.kind == "integer":
             return int(value)
         if self.kind == "version":
@@ -84,7 +83,7 @@ class Field(NamedTuple):
         return None
 
     def parse(self, text: str) -> Value | _Absent:
-        """Return the value that `text` writes; raise `ValueError` with a sentence for text that is not a value.
+        """Parse `text` as a value of this field. Raise `ValueError` with a user-facing message if it is invalid.
 
         >>> FIELDS["workload.service_pack"].parse("none")
         0
@@ -104,7 +103,7 @@ class Field(NamedTuple):
                 raise ValueError(f"`{text}` is not a whole number")
             return int(text)
         if self.kind == "date":
-            # Imported here because few files hold a date, and the command must start fast.
+            # Imported lazily for fast startup: few files hold a date.
             from datetime import date
 
             try:
@@ -119,7 +118,7 @@ class Field(NamedTuple):
 
 
 class ListingKind(NamedTuple):
-    """What a listing lists, how to get the complete list, and how to ask for it."""
+    """The description of a listing, how to find its complete list, and the question that asks for it."""
 
     meaning: str = ""
     collect: str = ""
@@ -127,14 +126,14 @@ class ListingKind(NamedTuple):
 
 
 THIRD_PARTY = "third_party"
-"""The listing of other makers' software."""
+"""The listing of third-party software."""
 
 LISTINGS: dict[str, ListingKind] = dict.fromkeys(("nodes", "contracts", "changes", "components", THIRD_PARTY), ListingKind())
-"""The base pack has their texts."""
+"""The listings by name. Their descriptions come from the base pack."""
 
 
 def written_question(name: str) -> str:
-    """Return the question that a vocabulary has for a field or listing, or nothing."""
+    """Return the vocabulary's question for a field or listing, or an empty string."""
     return LISTINGS[name].question if name in LISTINGS else FIELDS[name].question if name in FIELDS else ""
 
 
@@ -144,7 +143,7 @@ def collect_hint(name: str) -> str:
 
 
 class _Catalogue(dict[str, Field]):
-    """The fields by name. It finds topics, too, but does not list them: they are many, and each counts only where it is stated."""
+    """The fields by name. Lookups also find topics, but iteration skips them: they are numerous and matter only when stated."""
 
     def __missing__(self, name: str) -> Field:
         return TOPICS[name]
@@ -157,14 +156,14 @@ class _Catalogue(dict[str, Field]):
 
 
 USES = "uses."
-"""Begins the name of every topic."""
+"""The prefix of every topic's field name."""
 
 TOPICS: dict[str, Field] = {}
 FIELDS: dict[str, Field] = _Catalogue()
 
 
 def topics_in(names: Iterable[str]) -> list[str]:
-    """Return the topics among the names of fields, sorted."""
+    """Return the sorted topic names among these field names."""
     return sorted(name for name in names if name.startswith(USES))
 
 
@@ -180,7 +179,7 @@ def in_order(names: Collection[str]) -> list[str]:
 
 
 def family_of(value: object, field: str = "nodes.os.release") -> str:
-    """Return the family of a release, or nothing.
+    """Return the family of a release, or an empty string.
 
     >>> family_of("windows-server-2022"), family_of("oracle-linux-8"), family_of("2019", "workload.release"), family_of(None)
     ('windows', 'oracle-linux', 'exchange-server', '')
@@ -190,7 +189,7 @@ def family_of(value: object, field: str = "nodes.os.release") -> str:
 
 
 def fold(text: str) -> str:
-    """Return what makes two texts the same name: case and white space do not count, everything else does.
+    """Return a comparison key for a name, ignoring only case and extra white space.
 
     >>> fold("  Windows  Server 2008 ") == fold("WINDOWS SERVER 2008")
     True

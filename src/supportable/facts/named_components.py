@@ -1,4 +1,4 @@
-"""Names and items of the listing `third_party` -> components, and the facts that a listed one implies."""
+"""Resolves names and `third_party` items to components, and adds the facts that listed components imply."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ KIND, PRODUCT, MAKER = (f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "m
 
 
 class Found(NamedTuple):
-    """A component with its entries in the tables. `product` is `None` for one that no table has."""
+    """A component with its table entries. `product` is `None` if the product is in no table."""
 
     component: Component
     kind: ComponentKind
@@ -33,14 +33,14 @@ class Found(NamedTuple):
         return self.component.product or self.component.noun
 
     def observations(self, source: Source, item: str = "") -> list[Observation]:
-        """Return what puts it into the listing."""
+        """Return the observations that add the component to the listing."""
         name = item or self.item
         values = {THIRD_PARTY: name, KIND: self.kind.id, PRODUCT: self.component.product, MAKER: self.component.maker}
         return [Observation(field, value, source, name) for field, value in values.items() if value]
 
 
 def of_product(product: Product, maker: str = "") -> Found:
-    """Return the component that a product is; `maker` counts where the table names none."""
+    """Return the component for a product. `maker` is used if the table has none."""
     kind = next(kind for kind in component_kinds() if kind.id == product.kinds[0])
     noun = product.noun or kind.noun
     return _found(
@@ -50,7 +50,7 @@ def of_product(product: Product, maker: str = "") -> Found:
 
 def of_kind(kind: ComponentKind, name: str = "", maker: str = "") -> Found:
     """Return a component whose product is in no table, or is not named."""
-    # The ids of the kinds stand for components without a name.
+    # Kind ids are reserved for unnamed components.
     own_id = f"{slug(name)}-{kind.id}" if any(other.id == slug(name) for other in component_kinds()) else slug(name)
     return _found(Component(own_id or kind.id, (kind.id,), kind.noun, kind.party, name, maker), kind, None)
 
@@ -60,7 +60,7 @@ def _found(component: Component, kind: ComponentKind, product: Product | None) -
 
 
 def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
-    """Return the product or kind that has this name; with a kind, any other name is that of a product."""
+    """Return the component for a product name or kind name. If a kind is given, any other name is treated as a product."""
     text, maker = " ".join(text.split()), " ".join(maker.split())
     kind, product = kind_named(kind_name), product_named(text) or (product_named(f"{maker} {text}") if text and maker else None)
     if kind_name and kind is None:
@@ -73,13 +73,13 @@ def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
 
 
 def listed(facts: Mapping[str, Fact]) -> Found | None:
-    """Return the component that an item of the listing is; `None` where its kind is not known here."""
+    """Return the component for an item of the listing, or `None` if its kind is unknown."""
     kind, product, maker = (str(fact.value) if isinstance(fact := facts.get(name), Known) else "" for name in (KIND, PRODUCT, MAKER))
     return named(product, kind, maker)
 
 
 def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nodes: Sequence[dict[str, Fact]], why: str) -> bool:
-    """Add what the listed components imply where nobody said otherwise; return whether anything was added."""
+    """Add the facts that the listed components imply, unless they are already stated; return whether anything was added."""
     added = False
     for item in items:
         if (found := listed(item)) is None:
@@ -90,7 +90,7 @@ def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nod
         for owner in (whole, *nodes):
             own = {name: fact for name, fact in implied.items() if (FIELDS[name].listing is None) == (owner is whole)}
             stated = {name: owner[name] for name in own if name in owner and (owner[name].sources or not isinstance(owner[name], Unknown))}
-            # A node that is said to be physical gets no hypervisor from the list.
+            # A node that is stated to be physical does not get a hypervisor from the list.
             if found.kind.single and any(fact._replace(sources=sources) != own[name] for name, fact in stated.items()):
                 continue
             owner.update({name: fact for name, fact in own.items() if name not in stated})

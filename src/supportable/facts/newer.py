@@ -1,7 +1,7 @@
-"""What was known of a deployment, and newer evidence -> what is known now.
+"""Updates a deployment with newer evidence.
 
-Each new fact takes the place of the old one, also where the new sources disagree; what they do not speak of stays. What one would get
-wrong: a fact that followed from an old one, or the update of a release that was replaced, is no longer known.
+Each new fact replaces the old one, even if the new sources disagree with each other. Other facts are kept, except those derived from old
+facts and those that depend on a changed value, such as the update level of a replaced release.
 """
 
 from __future__ import annotations
@@ -27,19 +27,19 @@ BELONGS_TO = {
 
 
 def with_newer(old: Deployment, new: Deployment) -> Deployment:
-    """Return the old deployment with the facts of the new one; a complete new list says which items are left."""
+    """Return the old deployment updated with the new one's facts. A complete new list determines which items remain."""
     listings = {name: _listing(name, old.listing(name), new.listing(name)) for name in {**old.listings, **new.listings}}
     again = {observation.field for observation in new.unattributed}
     loose = (*(observation for observation in old.unattributed if observation.field not in again), *new.unattributed)
     facts = _facts(old.facts, new.facts)
     if _looked_at(new) and _looked_at(old, among=listings["nodes"]) - _looked_at(new):
-        # The application's release is kept for the whole and read on one machine: it does not speak for the others.
+        # The application's release is a deployment-level fact but is read on one node, so it cannot replace what other nodes reported.
         facts |= {name: _both(name, old.facts[name], new.facts[name]) for name in _OF_EACH if name in old.facts and name in new.facts}
     return derive(deployment_of(old.name, facts, listings, loose))
 
 
 def _looked_at(deployment: Deployment, among: Listing | None = None) -> set[str]:
-    """Return the nodes whose system was read from a file."""
+    """Return the nodes whose operating system was read from a file."""
     left = {item_key("nodes", node.name) for node in (among or deployment.listing("nodes")).items}
     read = (
         item for item in deployment.listing("nodes").items if any(source.file != ASKED for source in item.fact("nodes.os.release").sources)

@@ -1,4 +1,4 @@
-"""Regular expressions that are compiled when first used. To compile one takes up to 2 ms, and a run uses few of those that it imports."""
+"""Lazily compiled regular expressions. Compiling one takes up to 2 ms, and a run uses few of those that it imports."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any, AnyStr, cast
 
 
 class LazyPattern:
-    """Has the attributes of the compiled pattern."""
+    """A proxy that compiles its pattern on first attribute access."""
 
     def __init__(self, pattern: Any, flags: int) -> None:
         self._arguments = (pattern, flags)
@@ -20,7 +20,7 @@ class LazyPattern:
 
 
 def lazy_pattern(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
-    """Return what `re.compile` returns, for use through its own methods only.
+    """Return a lazy equivalent of `re.compile`. Call its methods; it cannot be passed to functions of `re`.
 
     >>> lazy_pattern("a+", re.IGNORECASE).findall("Aa b a")
     ['Aa', 'a']

@@ -1,7 +1,7 @@
-"""The JSON Schema (2020-12) of facts: of deployment files, of the API, and of the tools for assistants.
+"""The JSON Schema (2020-12) for facts, used by deployment files, the API and the assistant tools.
 
-It is made from `FIELDS`, so a new field is in it at once. Editors read YAML before they ask the schema: `2003` is a number there and a word
-here, so both are accepted.
+It is generated from `FIELDS`. Editors parse YAML before validating it and turn `2003` into a number, so both numbers and strings are
+accepted.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ def list_of(items: Schema) -> Schema:
 
 
 def facts_schema() -> Schema:
-    """Return the schema of facts without a head, to stand inside another."""
+    """Return the schema of facts without `$schema` and `$id`, for embedding in another schema."""
     tree = _tree("")
     properties = {"deployment": {**WORD, "description": "the name of the deployment"}}
     properties |= {name: child for name, child in tree.items() if name not in LISTINGS}
@@ -51,14 +51,14 @@ def facts_schema() -> Schema:
 
 
 def _uses() -> Schema:
-    """Return the schema of `uses`. It lists no topics: they are many, and a pack may bring its own."""
+    """Return the schema of `uses`. Topics are not enumerated, because they are numerous and packs can add more."""
     valued = {"type": "object", "additionalProperties": SCALAR}
     about = "features in use that have no field of their own; `supportable facts --topics` lists the topics"
     return {"description": about, "anyOf": [WORD, valued, list_of({"anyOf": [WORD, valued]})]}
 
 
 def _tree(prefix: str) -> Schema:
-    """Return the schemas below `prefix` (empty, or ending with a dot), by the next part of the name, in the order of the fields."""
+    """Return the schemas under `prefix` (empty or ending in a dot), keyed by the next name segment, in field order."""
     made: Schema = {}
     for name, field in FIELDS.items():
         if not name.startswith(prefix):
@@ -83,7 +83,7 @@ def _listing(name: str) -> Schema:
 
 
 def value_schema(field: Field) -> Schema:
-    """Return what may be written for a field: as text, or as what YAML makes of it without quotes."""
+    """Return the schema of a field's value, accepting both strings and the types that YAML gives unquoted values."""
     about = {"description": f"{field.meaning}\nHow to find it: {field.collect}"}
     none: Schema = {"const": "none"}
     match field.kind:
@@ -104,7 +104,7 @@ def value_schema(field: Field) -> Schema:
 
 
 def _unquoted(value: str) -> tuple[int | float, ...]:
-    """Return the number that YAML makes of a value without quotes, if it makes one that reads the same."""
+    """Return the number that YAML parses an unquoted value as, if it prints the same."""
     for number in (int, float):
         try:
             made = number(value)

@@ -1,6 +1,6 @@
-"""Conditions outside clauses, which say where a default, a question or a phrase counts.
+"""Evaluates the conditions that limit where a default, question or phrase applies.
 
-They are ordinary conditions without `every`, `some`, `same`, `count` and tables, asked of the whole deployment and one node together.
+They cannot use `every`, `some`, `same`, `count` or tables, and are evaluated on the deployment's values combined with one node's.
 """
 
 from __future__ import annotations
@@ -17,12 +17,12 @@ Known = Mapping[str, Value | _Absent]
 
 
 def fits(condition: Condition, known: Known) -> bool:
-    """Return whether a condition surely holds for known values.
+    """Return whether a condition is definitely true for the known values.
 
     >>> fits(Not(Is("nodes.virtual", (True,))), {"nodes.virtual": False}), fits(Not(Is("nodes.virtual", (True,))), {})
     (True, False)
     """
-    # An answer asks this several hundred times, mostly of these two kinds.
+    # Fast path: an answer calls this several hundred times, mostly with these two node types.
     if isinstance(condition, Is):
         return known.get(condition.field) in condition.values
     if isinstance(condition, All):
@@ -52,17 +52,17 @@ def truth_for(condition: Condition, known: Known) -> Truth:
 
 
 def atoms_of(condition: Condition) -> Iterator[Is | Order | Present]:
-    """Yield the tests of single fields in a condition."""
+    """Yield the single-field tests in a condition."""
     return (part for part in walk(condition) if isinstance(part, (Is, Order, Present)))
 
 
 def topic_test(topic: str) -> Condition:
-    """Return "this topic is used"."""
+    """Return the condition "this topic is used"."""
     return Is(topic, (True,)) if FIELDS[topic].kind == "boolean" else Present(topic)
 
 
 def is_family_test(condition: Condition) -> bool:
-    """Return whether a condition asks only for the family of a release, as `{family: ...}` does."""
+    """Return whether a condition tests only the family of a release, as `{family: ...}` does."""
     if isinstance(condition, Any):
         return all(map(is_family_test, condition.parts))
     if not isinstance(condition, Order) or condition.operator != "at_least":

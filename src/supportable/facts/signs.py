@@ -1,4 +1,4 @@
-"""The table `signs` of the vocabularies: what a resource agent, a resource type, a package and the like show of a deployment."""
+"""The vocabulary table `signs`, which maps resource agents, resource types, packages and similar names to facts."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from supportable.facts.tuples import NamedTuple
 from supportable.facts.vocabulary import per_catalogue, table
 
 KINDS = ("agent", "resource_type", "property", "package", "kernel", "build")
-"""Each is a key of an entry, with the names of that kind."""
+"""The kinds of names. Each is a key of a table entry."""
 
 
 class Sign(NamedTuple):
-    """Any of `names` (in lower case, with the wildcards of a shell) shows one of the `applications`, and the facts of `shows`.
+    """Any of `names` (lower case, with shell wildcards) indicates one of the `applications` and the facts in `shows`.
 
-    A `secondary` application counts only where no other runs. Of a package, `version` limits the versions, `version_in` is the field
-    that takes the version, and `release` is a release with `*` for the first numbers of the version.
+    A `secondary` application counts only if no other runs. For a package, `version` limits the matching versions, `version_in` is the field
+    that receives the version, and `release` is a release id with `*` for the leading version numbers.
     """
 
     kind: str
@@ -29,7 +29,7 @@ class Sign(NamedTuple):
 
 
 def signs_named(kind: str, name: str) -> list[Sign]:
-    """Return the entries that have this name, in any case.
+    """Return the entries that match this name, ignoring case.
 
     >>> [sign.applications for sign in signs_named("agent", "ocf:mssql:ag")]
     [('sql-server',)]
@@ -41,8 +41,8 @@ def signs_named(kind: str, name: str) -> list[Sign]:
 
 
 def matches(text: str, pattern: str) -> bool:
-    """Return whether a short text fits a pattern with the wildcards of a shell."""
-    # Imported here because few names come as far as a pattern.
+    """Return whether a short text matches a shell wildcard pattern."""
+    # Imported lazily: few names reach pattern matching.
     from fnmatch import fnmatchcase
 
     return len(text) <= 300 and fnmatchcase(text, pattern)
@@ -53,7 +53,7 @@ def _index(kind: str) -> tuple[dict[str, list[Sign]], list[tuple[list[str], str,
     exact: dict[str, list[Sign]] = {}
     patterns = []
     for sign, name in ((entry, name) for entry in table("signs") if entry.kind == kind for name in entry.names):
-        # Its plain parts rule out most names without the pattern, which would have to be compiled.
+        # Checking the literal parts first avoids compiling the pattern for most names.
         parts = name.partition("[")[0].replace("?", "*").split("*")
         if parts == [name]:
             exact.setdefault(name, []).append(sign)

@@ -1,7 +1,6 @@
-"""A deployment as plain JSON values and back: what a case keeps, so that its verdict can be given again years later.
+"""Serialises a deployment to JSON-compatible values and back.
 
-In: a deployment. Out: a mapping of lists, texts, numbers and Booleans that holds every fact with its sources; and the deployment
-again, equal to the one that went in.
+Cases store this form, with every fact and its sources, so that a verdict can be reproduced years later.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ FORM = "supportable/deployment/1"
 
 
 def plain_of(deployment: Deployment) -> dict[str, Any]:
-    """Return a deployment as plain values."""
+    """Return a deployment as JSON-compatible values."""
     return {
         "form": FORM,
         "name": deployment.name,
@@ -30,7 +29,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
 
 
 def deployment_from(plain: Mapping[str, Any]) -> Deployment:
-    """Return the deployment that `plain_of` made these values of; raise `ValueError` for another form."""
+    """Rebuild a deployment from the output of `plain_of`. Raise `ValueError` for any other format."""
     if plain.get("form") != FORM:
         raise ValueError(f"`{plain.get('form')}` is not a deployment format that this version can read")
     listings = {name: _listing_from(entry) for name, entry in plain["listings"].items()}

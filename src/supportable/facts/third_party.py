@@ -1,4 +1,4 @@
-"""The third-party components of a deployment: those that it lists, and those that its facts and topics show."""
+"""Finds the third-party components of a deployment: those it lists, and those that its facts and topics indicate."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def components_of(deployment: Deployment, issuer: str = "") -> tuple[Component, 
 
 
 def component_named(text: str, *, kind: str = "", maker: str = "") -> Component | None:
-    """Return the product or kind that has this name; with a `kind`, any other name is that of a product.
+    """Return the component for a product name or kind name. If `kind` is given, any other name is treated as a product.
 
     >>> component_named("datakeeper").maker, component_named("Acme Shield", kind="virus scanner").id, component_named("Acme Shield")
     ('SIOS', 'acme-shield', None)
@@ -49,7 +49,7 @@ def is_called(component: Component, text: str) -> bool:
 
 
 def without_component(deployment: Deployment, component: Component) -> Deployment:
-    """Return the deployment as it would be after the component's removal. Facts that another component accounts for stay."""
+    """Return the deployment as it would be after removing the component. Facts that another component implies are kept."""
     listings = dict(deployment.listings)
     if THIRD_PARTY in listings:
         kept = [item for item in listings[THIRD_PARTY].items if not (found := listed(item.facts)) or not _is(found, component)]
@@ -73,7 +73,7 @@ def _is(found: Found, component: Component) -> bool:
 
 
 def _after_removal(values: Values, removed: Sequence[Found], needed: set[str]) -> dict[str, Fact]:
-    """Return the facts that replace those of the deployment, or of one node."""
+    """Return the replacement facts for the deployment or for one node."""
     new: Values = {}
     for found in removed:
         new |= {name: False if value is True else ABSENT for name, value in found.implies.items() if values.get(name) == value}
@@ -89,13 +89,13 @@ def _all_found(deployment: Deployment) -> list[Found]:
     views = [{**deployment.values, **node.values} for node in deployment.listing("nodes").items] or [deployment.values]
     in_list = [found for item in deployment.listing(THIRD_PARTY).items if (found := listed(item.facts))]
     shown = list(_shown_products(views))
-    # Of a single kind the facts are what is judged, so where they name a product, the list does not.
+    # For a `single` kind, rules evaluate the facts, so a product in the facts overrides the list.
     decided = {found.kind.id for found in shown if found.kind.single}
     candidates = [*(found for found in in_list if found.kind.id not in decided), *shown]
     by_id: dict[str, Found] = {}
     for found in (found for found in candidates if found.component.product):
         by_id.setdefault(found.component.id, found)
-    # What has no name is taken for a component of its kind that has one.
+    # An unnamed component is assumed to be the named component of the same kind, if there is one.
     for found in (*candidates, *map(of_kind, component_kinds())):
         is_new = all(set(found.component.kinds).isdisjoint(other.component.kinds) for other in by_id.values())
         if is_new and (found in candidates or _is_shown(found.kind, views, list(by_id.values()))):
@@ -105,14 +105,14 @@ def _all_found(deployment: Deployment) -> list[Found]:
 
 
 def _is_shown(kind: ComponentKind, views: Sequence[Values], others: Sequence[Found]) -> bool:
-    """Return whether facts that no other component accounts for show one of this kind."""
+    """Return whether facts that no other component implies indicate a component of this kind."""
     implied = {pair for found in others for pair in found.implies.items()}
     showing = (view for view in views if fits(kind.shown_by, view) and not fits(kind.unless, view))
     return any(fits(kind.shown_by, dict(view.items() - implied)) for view in showing)
 
 
 def _shown_products(views: Sequence[Values]) -> Iterator[Found]:
-    # An entry with `when` says more than the one for the same fact without it.
+    # An entry with `when` is more specific than one for the same fact without it.
     for product in sorted(products(), key=lambda product: product.when is None):
         there = [view for view in views if product.fact and product.fact.items() <= view.items()]
         found = of_product(product) if there else None

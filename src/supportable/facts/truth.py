@@ -1,6 +1,6 @@
-"""Three truth values with the strong Kleene tables (Kleene 1952, section 64).
+"""Three-valued logic with the strong Kleene tables (Kleene 1952, section 64).
 
-In: truths. Out: a truth. A `Truth` refuses `if truth`: UNKNOWN would silently become one of the other two.
+`if truth` raises `TypeError`, because it would silently treat UNKNOWN as true or false.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from typing import NoReturn
 
 
 class Truth(IntEnum):
-    """Ordered FALSE < UNKNOWN < TRUE, so that "and" is the least and "or" the greatest."""
+    """Ordered FALSE < UNKNOWN < TRUE, so that "and" is the minimum and "or" the maximum."""
 
     FALSE = 0
     UNKNOWN = 1
@@ -52,5 +52,5 @@ def negate(truth: Truth) -> Truth:
 
 
 def truth_of(holds: bool) -> Truth:
-    """Return TRUE or FALSE for an ordinary comparison of known values."""
+    """Convert a Boolean to TRUE or FALSE."""
     return TRUE if holds else FALSE

@@ -1,8 +1,8 @@
-"""`NamedTuple` for modules that every run imports: the classes of `typing.NamedTuple`, defined in a fraction of its time.
+"""A faster replacement for `typing.NamedTuple`, for modules that every run imports.
 
-`typing` compiles each annotation and a constructor for each class, which made a sixth of a `check`. Here annotations stay texts, and
-classes with as many fields share what `collections.namedtuple` compiled for the first. Type checkers see the original; a test holds every
-class against it. A module that uses this needs `from __future__ import annotations`; a generic tuple takes the original.
+`typing` compiles each annotation and a constructor per class, which took a sixth of the time of a `check`. Here annotations stay strings,
+and classes with the same number of fields share one compiled constructor. Type checkers see the original, and a test compares every class
+with it. Modules that use this need `from __future__ import annotations`. Generic tuples must use the original.
 """
 
 from __future__ import annotations
@@ -13,12 +13,12 @@ from types import FunctionType
 from typing import TYPE_CHECKING, Any
 
 _WITHOUT_NAMES = ("__slots__", "_make", "_asdict", "__getnewargs__")
-"""What is the same in all named tuples of one length."""
+"""The members that all named tuples of the same length can share."""
 
 
 @cache
 def _pattern(length: int) -> type:
-    # The class itself is kept: one that is collected loses its members.
+    # Cache the class itself: its members are cleared when it is garbage-collected.
     return namedtuple("Pattern", [f"f{number}" for number in range(length)])
 
 
@@ -34,7 +34,7 @@ def _repr(self: Any) -> str:
 
 
 def _defined(name: str, body: dict[str, Any]) -> type:
-    """Return the named tuple that the body of a class describes."""
+    """Build a named tuple class from a class body."""
     fields = tuple(body["__annotations__"])
     defaults = {field: body.pop(field) for field in fields if field in body}
     if tuple(defaults) != fields[len(fields) - len(defaults) :]:
@@ -67,4 +67,4 @@ else:
             return _defined(name, body) if bases else super().__new__(cls, name, bases, body)
 
     class NamedTuple(metaclass=_Defining):
-        """Stands as the base of a class that is to be a named tuple."""
+        """The base class for defining a named tuple."""

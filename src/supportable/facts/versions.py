@@ -1,7 +1,7 @@
-"""How versions compare: runs of digits as numbers, runs of letters as text, part by part.
+"""Compares versions part by part: digits as numbers, letters as text.
 
-`15.01.2375.007` equals `15.1.2375.7`; `1.1.16-12.el7` is before `1.1.16-13.el7`. A text without any digit is not a
-version; comparing it is UNKNOWN, never a guess.
+`15.01.2375.007` equals `15.1.2375.7`, and `1.1.16-12.el7` is before `1.1.16-13.el7`. Text without a digit is not a version, and comparing
+it gives UNKNOWN.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""The vocabularies of the packs: the fields, values and topics that they add to the catalogue, and their other tables.
+"""Pack vocabularies: the fields, values and topics that they add to the catalogue, and their other tables.
 
-A process has one catalogue, and it only grows: whatever was read or compiled before an addition stays valid.
+A process has one catalogue, which only grows, so anything read or compiled before an addition stays valid.
 """
 
 from __future__ import annotations
@@ -17,16 +17,16 @@ from supportable.facts.tuples import NamedTuple
 _Made = TypeVar("_Made")
 
 ISSUER = "issuer"
-"""Stands in place of a field in the name of an issuer."""
+"""The value of `Name.field` for the name of an issuer."""
 SERIES = "*"
-"""Ends the identifier, and stands in the names, of all releases of a series (`sles-*`)."""
+"""The placeholder for the release in the id and names of a release series (`sles-*`)."""
 
 
 class Name(NamedTuple):
-    """What a value, a series of releases or an issuer is called.
+    """The names of a value, a release series or an issuer.
 
-    `implies` are the fields and values that follow from it. In a series, the value `*` is the number after the release (the 4 of 9.4) and
-    `**` is the whole number.
+    `implies` holds the fields and values that follow from it. In a series, the value `*` is the number after the release (4 in 9.4), and
+    `**` is the full version number.
     """
 
     field: str
@@ -38,7 +38,7 @@ class Name(NamedTuple):
 
     @property
     def spellings(self) -> tuple[str, ...]:
-        """All ways to write it, the short name first."""
+        """All spellings, starting with the short name."""
         return (self.short, self.full, *self.aliases)
 
     def of_release(self, value: str) -> tuple[str, str]:
@@ -48,7 +48,7 @@ class Name(NamedTuple):
 
 
 class Family(NamedTuple):
-    """Values that a pack adds to a field; those of an ordered field have a name and stand oldest first."""
+    """Values that a pack adds to a field. For an ordered field, the family has a name and is sorted oldest first."""
 
     field: str
     name: str
@@ -57,10 +57,10 @@ class Family(NamedTuple):
 
 
 class Vocabulary(NamedTuple):
-    """What one pack adds. `digest` is that of its files.
+    """Everything that one pack adds. `digest` is the hash of its files.
 
-    `tables` are its defaults, phrases and the like by their key in the file. They and the `names` are pickled, because a run needs
-    only a few of them. Only the base pack has `listings` and an `order`.
+    `tables` holds its defaults, phrases and other tables by key. Tables and `names` are pickled, because a run needs only a few of them.
+    Only the base pack has `listings` and an `order`.
     """
 
     pack: str
@@ -75,24 +75,24 @@ class Vocabulary(NamedTuple):
 
 
 SHIPPED: list[Vocabulary] = []
-"""Those of the packs that ship, the base pack first."""
+"""The vocabularies of the bundled packs, starting with the base pack."""
 ADDED: list[Vocabulary] = []
-"""Those of other packs, in the order in which they were added."""
+"""The vocabularies of other packs, in the order in which they were added."""
 ON_ADDITION: list[Callable[[], None]] = []
-"""Whoever keeps something that is made from the catalogue puts here how to forget it."""
+"""Callbacks that clear caches derived from the catalogue."""
 
 LOCK = RLock()
 
 
 def per_catalogue(make: Callable[..., _Made]) -> Callable[..., _Made]:
-    """Decorate a function whose results are kept until a vocabulary is added."""
+    """Cache a function's results until a vocabulary is added."""
     kept = cache(make)
     ON_ADDITION.append(kept.cache_clear)
     return kept
 
 
 def add(vocabularies: Iterable[Vocabulary], into: list[Vocabulary] = ADDED) -> None:
-    """Add vocabularies to the catalogue. One that was added before counts as the latest again."""
+    """Add vocabularies to the catalogue. Adding one again makes it the latest."""
     with LOCK:
         new = [vocabulary for vocabulary in vocabularies if vocabulary != latest(vocabulary.pack)]
         if new:
@@ -107,7 +107,7 @@ def catalogue() -> tuple[dict[str, Any], ...]:
 
 
 def start_with(shipped: Iterable[Vocabulary], made: Sequence[Mapping[str, Any]]) -> None:
-    """Fill the empty catalogue with what `catalogue` returned after these vocabularies were added, which is quicker than adding them."""
+    """Initialise the catalogue from a saved result of `catalogue`, which is faster than adding the vocabularies."""
     SHIPPED[:] = shipped
     FIELDS.update(made[0])
     TOPICS.update(made[1])
@@ -115,7 +115,7 @@ def start_with(shipped: Iterable[Vocabulary], made: Sequence[Mapping[str, Any]])
 
 
 def forget() -> None:
-    """Drop everything that was made from the catalogue."""
+    """Clear all caches derived from the catalogue."""
     for drop in ON_ADDITION:
         drop()
 
@@ -160,7 +160,7 @@ def _in_order(field: Field, listed: Sequence[str]) -> Field:
 
 
 def _with_values_of(field: Field, like: Field) -> Field:
-    """Return a field with the values that it takes from another, before those of its own."""
+    """Return the field with the values inherited from `like`, followed by its own."""
     taken = _families_of(like)
     if field.takes is not None:
         starts = [(family, family.values.index(first)) for family in taken for first in field.takes if first in family.values]
@@ -191,13 +191,13 @@ def _with_families(field: Field, families: Iterable[Family]) -> Field:
 
 
 def latest(pack: str) -> Vocabulary | None:
-    """Return the vocabulary of a pack that counts now."""
+    """Return the current vocabulary of a pack."""
     return next((vocabulary for vocabulary in reversed((*SHIPPED, *ADDED)) if vocabulary.pack == pack), None)
 
 
 @per_catalogue
 def table(key: str) -> tuple[Any, ...]:
-    """Return the entries under one key of all vocabularies: those of a user's packs first, those of the base pack last."""
+    """Return one table's entries from all vocabularies, with user packs first and the base pack last."""
     counting = {vocabulary.pack: vocabulary for vocabulary in (*SHIPPED, *ADDED)}
     shipped = [vocabulary.pack for vocabulary in (*SHIPPED[1:], *SHIPPED[:1])]
     packs = [*(pack for pack in counting if pack not in shipped), *shipped]
@@ -205,13 +205,13 @@ def table(key: str) -> tuple[Any, ...]:
 
 
 def all_names() -> list[Name]:
-    """Return the names that the vocabularies give, those of the packs that ship first."""
+    """Return the names from all vocabularies, starting with the bundled packs."""
     return [name for vocabulary in (*SHIPPED, *ADDED) if vocabulary.names for name in loads(vocabulary.names)]
 
 
 @per_catalogue
 def ranked(key: str) -> tuple[Any, ...]:
-    """Return the entries of a table in which order matters, the lowest `rank` first; those of one pack and rank stay as written."""
+    """Return a table's entries by ascending `rank`. Entries of the same pack and rank keep their order."""
     return tuple(sorted(table(key), key=lambda entry: entry.rank))
 
 

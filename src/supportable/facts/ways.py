@@ -1,4 +1,4 @@
-"""The ways to find a fact, as the `collect` of a field lists them."""
+"""The methods for finding a fact, as listed in a field's `collect` key."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from supportable.facts.scopes import ALWAYS
 from supportable.facts.tuples import NamedTuple
 
 ASK = "ask the administrator"
-"""The way that is left where there is no other."""
+"""The fallback if a field has no other method."""
 
 
 class Way(NamedTuple):
-    """`how` works where `when` holds, and the reader `read_by` takes its output. A `special` way is for certain products only."""
+    """A method: `how` applies if `when` holds, and the reader `read_by` parses its output. A `special` method is product-specific."""
 
     how: str
     when: Condition = ALWAYS
@@ -22,7 +22,7 @@ class Way(NamedTuple):
 
 
 def ways_in_words(ways: Iterable[Way]) -> str:
-    """Return ways as one text.
+    """Join the methods into one phrase.
 
     >>> ways_in_words([Way("`a`"), Way("`b`"), Way("with Acme, `c`", special=True)])
     '`a`, or `b`; with Acme, `c`'

@@ -1,7 +1,7 @@
-"""Members -> the bytes of a zip that are the same on every machine.
+"""Builds reproducible zip archives.
 
-In: names and bytes. Out: an archive. Members are stored, not compressed: what a compressor makes of the same
-bytes depends on its version. Nothing in an archive tells when or where it was made.
+Members are stored uncompressed, because compressed output depends on the compressor's version. An archive records neither when nor where it
+was built.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from io import BytesIO
 from zipfile import ZIP_STORED, ZipFile, ZipInfo
 
 _EPOCH = (1980, 1, 1, 0, 0, 0)
-"""The first moment that a zip can tell."""
+"""The earliest timestamp that the zip format can represent."""
 
 
 def archive(members: Sequence[tuple[str, bytes]]) -> bytes:

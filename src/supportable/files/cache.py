@@ -1,10 +1,11 @@
-"""The cache folder: where it is, whether its files can be trusted, and how they are stamped and written.
+"""The cache folder: its location, trust checks, and how entries are stamped and written.
 
-A file's name ends in the stamp of what it was made from, so a file is never out of date. In the user's folder the stamp is taken from
-names, sizes and modification times, which is quick. `PREBUILT` is filled when the package is built, and an installation changes
-modification times, so there the stamp is taken from contents. What the user's folder lacks is copied from there.
+Each file name ends in a stamp of its inputs, so an entry is never stale. In the user's folder, the stamp is computed from file names, sizes
+and modification times, which is fast. `PREBUILT` is filled at build time and is stamped by content, because installation changes
+modification times. Entries missing from the user's folder are copied from there.
 
-The files hold code. They are read only where nobody else may write them, or, in `PREBUILT`, nobody who may not write the program too.
+The entries contain code. They are loaded only if no other user can write them or, in `PREBUILT`, only users who can also modify the
+program.
 """
 
 from __future__ import annotations
@@ -24,17 +25,17 @@ from zlib import adler32, crc32
 PACKAGE = Path(__file__).parent.parent
 PREBUILT = PACKAGE / "prebuilt"
 PARSER = tuple(str(PACKAGE / package) for package in ("policy", "facts", "language", "files"))
-"""The folders of the code that parses and compiles packs: all that is made from packs depends on them."""
+"""The folders of the code that parses and compiles packs. Everything built from packs depends on them."""
 
 _Made = TypeVar("_Made")
 _INSIDE = f"{PACKAGE}{os.sep}"
 _SOURCES = (".yaml", ".py", ".txt", ".onnx")
 _OWN_STAMPS: dict[str, str] = {}
-"""The folders of the package are looked at once in a process."""
+"""Stamps of the package's own folders, computed once per process."""
 
 
 def cache_folder(environment: Mapping[str, str]) -> Path | None:
-    """Return where compiled packs are kept, `None` when `SUPPORTABLE_CACHE` is empty or there is no home."""
+    """Return the cache folder, or `None` if `SUPPORTABLE_CACHE` is empty or there is no home folder."""
     if "SUPPORTABLE_CACHE" in environment:
         return Path(environment["SUPPORTABLE_CACHE"]) if environment["SUPPORTABLE_CACHE"] else None
     home = f"{environment['HOME']}/.cache" if environment.get("HOME") else environment.get("LOCALAPPDATA", "")
@@ -43,10 +44,10 @@ def cache_folder(environment: Mapping[str, str]) -> Path | None:
 
 
 class Entries:
-    """The entries of a cache `folder` that are made from the files in the folders `sources`, as they are now, and from `also`.
+    """The entries in a cache `folder` that depend on the current files in the `sources` folders and on `also`.
 
-    An entry that is missing, foreign or damaged is not there; that one cannot be written is no error. Entries of another `variant` are kept
-    beside these instead of replacing them. Whoever shares `seen` takes a folder as the first of them found it.
+    An untrusted or damaged entry is treated as missing, and a failed write is ignored. Entries of different `variant`s coexist. Instances
+    that share `seen` reuse the first stamp computed for each folder.
     """
 
     def __init__(
@@ -68,29 +69,29 @@ class Entries:
         self._ending = f"-{where:08x}.{fingerprint((sys.version, also, found))}"
 
     def load(self, name: str) -> Any:
-        """Return what an entry holds, or `None`."""
+        """Return the value of an entry, or `None`."""
         try:
             with open(self._found(name), "rb", buffering=0) as file:  # noqa: PTH123 - a `Path` for each entry would slow every start
                 return loads(file.readall())  # only from a trusted file
-        except Exception:  # what is missing or damaged can raise anything, and is only made anew
+        except Exception:  # a missing or damaged entry can raise anything; it is simply rebuilt
             return None
 
     def save(self, name: str, value: object) -> None:
-        """Keep a value."""
+        """Store a value."""
         if self._prebuilding:
-            from pickletools import optimize  # too slow for a user to wait for, and loading takes a quarter less
+            from pickletools import optimize  # too slow for normal runs, but makes loading 25% faster
 
             self.write(name, optimize(dumps(value)))
         elif self._folder is not None:
             self.write(name, dumps(value))
 
     def file(self, name: str) -> Path | None:
-        """Return the file of an entry, where there is a trusted one."""
+        """Return the path of an entry's file, or `None` if there is no trusted one."""
         found = self._found(name)
         return Path(found) if found else None
 
     def write(self, name: str, data: bytes) -> None:
-        """Write the file of an entry, and remove those of other stamps."""
+        """Write an entry's file and remove its versions with other stamps."""
         if self._prebuilding and (prebuilt := self._prebuilt(name)):
             _write(prebuilt, data, private=False)
         elif own := self._own(name):
@@ -117,7 +118,7 @@ class Entries:
 
     @cached_property
     def _contents(self) -> str:
-        """The stamp by contents; empty where nothing can have been prebuilt."""
+        """The content-based stamp, or an empty string if no prebuilt entry can exist."""
         with suppress(OSError):
             if self._sources and all(source.startswith(_INSIDE) for source in self._sources) and (self._prebuilding or PREBUILT.is_dir()):
                 return fingerprint((self._also, [_digest(source, tuple(_states(source))) for source in self._sources]))
@@ -125,7 +126,7 @@ class Entries:
 
 
 def kept(name: str, folders: Sequence[str], also: object, make: Callable[[], _Made]) -> _Made:
-    """Return what `make` returns, from the user's cache while some `folders` of the package and `also` are unchanged."""
+    """Return the result of `make`, cached for as long as the package `folders` and `also` are unchanged."""
     entries = Entries(cache_folder(os.environ), [str(PACKAGE / folder) for folder in folders], also)
     value: _Made | None = entries.load(name)
     if value is None:
@@ -135,13 +136,13 @@ def kept(name: str, folders: Sequence[str], also: object, make: Callable[[], _Ma
 
 
 def fingerprint(value: Any) -> str:
-    """Return sixteen hexadecimal digits that change with a value of texts, numbers, tuples and lists."""
-    data = marshal.dumps(value, 2)  # later versions also write which parts are one object
+    """Return a 16-digit hexadecimal checksum of a value made of strings, numbers, tuples and lists."""
+    data = marshal.dumps(value, 2)  # later marshal versions also encode object identity
     return f"{crc32(data):08x}{adler32(data):08x}"
 
 
 def stamp_of(folder: str, seen: dict[str, str] | None = None) -> str:
-    """Return the quick stamp of the files in a folder, empty where it has none; that in `seen`, where that has one."""
+    """Return the metadata stamp of a folder's files (empty if there are none), using `seen` as a cache."""
     known = _OWN_STAMPS if folder.startswith(_INSIDE) else {} if seen is None else seen
     if folder not in known:
         known[folder] = fingerprint(states) if (states := _states(folder)) else ""
@@ -175,7 +176,7 @@ def _is_mine(path: str) -> bool:
 
 
 def _is_as_safe(path: Path, program: Path) -> bool:
-    """Return whether a file or folder exists, and only this user can write it, or those who can write `program`."""
+    """Return whether a path exists and is writable only by this user or by users who can write `program`."""
     try:
         state, other = path.stat(), program.stat()
     except OSError:
@@ -185,7 +186,7 @@ def _is_as_safe(path: Path, program: Path) -> bool:
 
 
 def _write(file: Path, data: bytes, *, private: bool) -> None:
-    """Write a file whole or not at all, in place of those with another stamp."""
+    """Write a file atomically and remove its versions with other stamps."""
     # Threads of one process may write at the same moment, each with its own `data`.
     temporary = file.with_name(f"writing-{os.getpid()}-{id(data)}")
     file.parent.mkdir(mode=0o700 if private else 0o755, parents=True, exist_ok=True)
@@ -208,9 +209,9 @@ class _Pickler(Pickler):
         self._texts: dict[str, str] = {}
 
     def reducer_override(self, value: Any) -> Any:
-        """Have named tuples made by `tuple` itself: their own constructors are Python, and a check loads ten thousand.
+        """Pickle named tuples so that `tuple.__new__` rebuilds them, and deduplicate their strings.
 
-        Equal texts in them become one object.
+        Their own constructors are Python code, which is slow for the ten thousand tuples that a check loads.
         """
         if isinstance(value, tuple) and hasattr(value, "_fields") and not hasattr(value, "__dict__"):
             return tuple.__new__, (

@@ -1,8 +1,7 @@
-"""Arguments -> a process that is run to its end, within a time limit, with its process group; the bytes it wrote go to takers.
+"""Runs a command with a time limit and streams its output.
 
-In: what to run, who takes its two outputs, a limit, a question whether to give up. Out: `Ran`. A process never outlives the runner:
-it runs below a guard that kills the process group when its standard input closes, and that closes however the runner ends. What
-a command that ended by itself leaves in the background is not ended.
+A command never outlives the caller. It runs under a guard that kills the process group when its standard input closes, which happens
+however the caller exits. Background processes left by a command that exited normally are not killed.
 """
 
 from __future__ import annotations
@@ -18,24 +17,24 @@ from typing import NamedTuple, Protocol
 
 _PIECE, _PIPE_MAX = 65_536, 1_048_576
 _WAIT_S = 0.05
-# The command gets no input. `cat` waits for the end of the guard's own input, which nobody writes to: it comes when the
-# runner is gone, or when sshd saw the connection close. Both start the guard as the leader of a process group of its own.
+# The command gets no input. `cat` waits for EOF on the guard's own input, which comes when the caller exits or when sshd sees the
+# connection close. In both cases the guard was started as the leader of its own process group.
 GUARD = (
     "exec 3<&0 </dev/null; { cat <&3 >/dev/null; kill -KILL 0; } >/dev/null 2>&1 & watcher=$!; exec 3<&-; "
     '/bin/sh -c "$1"; code=$?; kill -KILL $watcher 2>/dev/null; exit $code'
 )
-"""A script of `sh` that runs the command line in its first argument."""
+"""An `sh` script that runs the command line in its first argument."""
 
 
 class Taker(Protocol):
-    """Something that takes what a command writes."""
+    """A receiver of a command's output."""
 
     def add(self, piece: bytes) -> None:
-        """Take the next piece."""
+        """Receive the next chunk."""
 
 
 class Ran(NamedTuple):
-    """How a process ended: `exit_code` when it ended by itself, otherwise `None` and `why`."""
+    """The result of a process: `exit_code` if it exited normally, otherwise `None` and the reason in `why`."""
 
     exit_code: int | None
     why: str
@@ -44,7 +43,7 @@ class Ran(NamedTuple):
 
 
 def guarded(line: str) -> list[str]:
-    """Return the arguments that run a command line below the guard, on this machine."""
+    """Return the arguments that run a command line locally under the guard."""
     return ["/bin/sh", "-c", GUARD, "sh", line]
 
 
@@ -56,7 +55,7 @@ def run_process(
     limit_s: float,
     is_given_up: Callable[[], bool],
 ) -> Ran:
-    """Run a process to its end, its time limit, or until `is_given_up`; the last two end its process group."""
+    """Run a process until it exits. Kill its process group if it reaches the time limit or `is_given_up` returns true."""
     started = time.monotonic()
     try:
         process = subprocess.Popen(
@@ -92,7 +91,7 @@ def _attend(
     is_given_up: Callable[[], bool],
     limit_s: float,
 ) -> tuple[str, bool]:
-    """Collect what the command writes until it is over; return why it was ended (`""` if it ended by itself), and whether by its limit."""
+    """Collect output until the command ends; return why it was killed (`""` if it was not) and whether it timed out."""
     with selectors.DefaultSelector() as selector:
         for stream, output in zip((process.stdout, process.stderr), outputs, strict=True):
             assert stream is not None
@@ -113,7 +112,7 @@ def _attend(
             if why:
                 _end(process)
             if over or why:
-                # What is in the pipes belongs to the command; what a process that it left behind goes on writing does not.
+                # Drain what the pipes hold now, but do not follow a background process that keeps writing.
                 for key in selector.get_map().values():
                     for _ in range(_PIPE_MAX // _PIECE):
                         if not _read(key.fd, key.data):
@@ -129,7 +128,7 @@ def _wait(process: subprocess.Popen[bytes]) -> None:
 
 
 def _read(stream: int, output: Taker) -> bool | None:
-    """Take a piece of output; return `False` at its end and `None` when nothing is there yet."""
+    """Read a chunk of output. Return `False` at EOF and `None` if no data is available yet."""
     try:
         piece = os.read(stream, _PIECE)
     except BlockingIOError:
@@ -139,7 +138,7 @@ def _read(stream: int, output: Taker) -> bool | None:
 
 
 def _end(process: subprocess.Popen[bytes]) -> None:
-    """Kill the process group; its leader is not reaped before, so the group is surely still ours."""
+    """Kill the process group. Its leader has not been reaped yet, so the group id cannot have been reused."""
     if process.poll() is None:
         os.killpg(process.pid, signal.SIGKILL)
         process.wait()

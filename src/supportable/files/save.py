@@ -1,4 +1,4 @@
-"""Files that are written whole or not at all: one, or several together."""
+"""Writes one or several files atomically."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from supportable.errors import SupportableError, UsageError, reason_of
 
 
 def save_text(path: Path, text: str, like: os.stat_result | None = None) -> None:
-    """Write a file whole or not at all; with the mode and, where that is allowed, the owner of `like`."""
+    """Write a file atomically, with the mode and, if permitted, the owner of `like`."""
     temporary = path.with_name(f".{path.name}.{os.getpid()}")
     try:
         if like is not None:
-            # Nobody may read on the way what only its owner could read before.
+            # The temporary file must not expose contents that only the owner could read before.
             temporary.touch(0o600)
         temporary.write_text(text, encoding="utf-8", newline="")
         if like is not None:
@@ -32,7 +32,7 @@ def save_text(path: Path, text: str, like: os.stat_result | None = None) -> None
 
 
 def save_public(path: Path, data: bytes) -> None:
-    """Write a file whole or not at all, with the usual permissions; raise `OSError`."""
+    """Write a file atomically with default permissions. Raise `OSError` on failure."""
     temporary = path.with_name(f".{path.name}.{os.getpid()}")
     try:
         _write(temporary, data, 0o666)
@@ -42,7 +42,7 @@ def save_public(path: Path, data: bytes) -> None:
 
 
 def check_places(paths: Sequence[Path], replace: bool) -> None:
-    """Refuse places where a file cannot or must not be written, before anything is made."""
+    """Raise `UsageError` for paths that cannot or must not be written. Call this before doing any work."""
     for path in paths:
         if path.is_dir():
             raise UsageError(f"`{path}` is a folder", None, "specify a file name")
@@ -57,7 +57,7 @@ def check_places(paths: Sequence[Path], replace: bool) -> None:
 
 
 def save_files(files: Sequence[tuple[Path, bytes]], replace: bool = False) -> None:
-    """Write files whole or not at all: each beside its place first, then all are moved there. Only their owner can read them."""
+    """Write all files or none, readable only by the owner. Each is written to a temporary file first, and then all are moved."""
     check_places([path for path, _ in files], replace)
     beside = [path.with_name(f".{path.name}.{os.getpid()}") for path, _ in files]
     moved: list[Path] = []
@@ -94,7 +94,7 @@ def _move(temporary: Path, path: Path, replace: bool) -> None:
     if replace:
         temporary.replace(path)
         return
-    # A link is refused where a file has come meanwhile; a rename would replace it. Some file systems have no links.
+    # Linking fails if the file was created in the meantime, whereas renaming would overwrite it. Some file systems have no links.
     try:
         os.link(temporary, path)
     except FileExistsError:

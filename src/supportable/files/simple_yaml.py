@@ -1,7 +1,7 @@
-"""Reads the simplest YAML, which most deployment files are, without importing PyYAML.
+"""A fast parser for the simple YAML that most deployment files use, which avoids importing PyYAML.
 
-That is a short mapping of indented mappings and lists, whose scalars and brackets end on their line. For any other text, and for every
-mistake, there is no result, and `yaml_events` reads it. Where there is a result it is the same; a test compares the two.
+It accepts short block mappings and lists whose scalars and brackets end on the same line. For anything else, including all errors, it
+returns `None` and `yaml_events` takes over. A test checks that both parsers give the same results.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from supportable.errors import Place
 from supportable.files.yaml_nodes import DEPTH_MAX, Items, Node, Scalar, Table
 
 SIZE_MAX, LINE_MAX = 8192, 250
-"""In bytes, and in characters: libyaml refuses a key that is longer than 1,024."""
+"""Limits in bytes and characters, respectively. libyaml rejects keys longer than 1,024 characters."""
 
 _QUOTED = re.compile(r""""[^"\\]*"|'[^']*'""")
 _IN_BLOCK = re.compile(r"\w[^:#]*")
@@ -20,11 +20,11 @@ _IN_BRACKETS = re.compile(r"\w[^:#?,\[\]{}]*")
 
 
 class _NotSimpleError(Exception):
-    """The text has something that only a full parser may judge."""
+    """The text needs the full parser."""
 
 
 def read_simple(data: bytes, file: str) -> Table | None:
-    """Return the tree of a simple text, `None` for any other.
+    """Return the node tree of simple YAML, or `None` for any other text.
 
     >>> read_simple(b"os: {name: RHEL 9}  # or 8", "f").get("os").get("name").text, read_simple(b"os: *alias", "f")
     ('RHEL 9', None)
@@ -43,7 +43,7 @@ def read_simple(data: bytes, file: str) -> Table | None:
 
 
 class _Reader:
-    """Stands at `column` of `line`, whose text begins at `indent`; that is -1 after the last line."""
+    """A cursor at `column` of `line`, whose text starts at `indent` (-1 after the last line)."""
 
     def __init__(self, lines: list[str], file: str) -> None:
         self.file = file
@@ -59,7 +59,7 @@ class _Reader:
         return Place(self.file, self.number, self.column + 1)
 
     def take(self, text: str) -> bool:
-        """Pass over a text and the blanks after it, if it stands here."""
+        """Consume the text and any following spaces, if it is at the cursor."""
         if not self.line.startswith(text, self.column):
             return False
         self.column = len(self.line) - len(self.line[self.column + len(text) :].lstrip())
@@ -75,7 +75,7 @@ class _Reader:
             if self.at_end():
                 self.next_line()
                 is_list = self.line.startswith("- ", self.column)
-                # A list may stand directly below its key.
+                # A list may have the same indentation as its key.
                 if self.indent < indent + (not is_list):
                     raise _NotSimpleError
                 table.pairs.append((key, self.items(depth + 1) if is_list else self.table(depth + 1)))

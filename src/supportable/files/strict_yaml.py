@@ -1,7 +1,7 @@
-"""YAML or JSON text -> plain nodes that know their line and column; what is ambiguous is refused, not interpreted.
+"""Parses YAML or JSON into nodes with line and column numbers, rejecting ambiguous constructs.
 
-A scalar stays the text that was written: `2003`, `no` and `5.50` mean what their field says, not what YAML 1.1 says.
-Anchors, aliases, tags, merge keys, duplicate keys and several documents in one file are problems.
+Scalars stay strings: the field, not YAML 1.1, decides what `2003`, `no` and `5.50` mean. Anchors, aliases, tags, merge keys, duplicate keys
+and multiple documents are reported as problems.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ def read_marked(text: str | bytes, file: str) -> tuple[Node | None, list[Problem
     data = text.encode() if isinstance(text, str) else text
     if (simple := read_simple(data, file)) is not None:
         return simple, []
-    # Imported here because PyYAML takes a seventh of a check to import.
+    # Imported lazily: PyYAML takes a seventh of a check to import.
     from supportable.files.yaml_events import read_events
 
     return read_events(data, file)

@@ -1,7 +1,7 @@
-"""What everybody does who reads a written tree: ask for a key, check a word, and say what is wrong and where.
+"""Helpers for validating a parsed YAML tree.
 
-In: tables with places and the problems found so far. Out: what is written. What is missing or wrong becomes a problem and
-comes back empty, so that reading goes on; whoever asks must not use what they read once there are problems.
+A missing or invalid value is recorded as a problem and returned as empty, so that all problems can be reported at once. Callers must
+discard their result if there are problems.
 """
 
 from __future__ import annotations
@@ -20,25 +20,25 @@ class Problems(list[Problem]):
 
 
 def near(text: str, candidates: Iterable[str], otherwise: str) -> str:
-    """Return a hint: the nearest candidate if there is one, then `otherwise`."""
+    """Return a hint that suggests the closest candidate, if any, followed by `otherwise`."""
     found = nearest(text, candidates)
     return f"did you mean `{found}`? {otherwise}" if found else otherwise
 
 
 def place_of(table: Table, key: str) -> Place:
-    """Return where the value of a key stands; where the table stands, if it is not there."""
+    """Return the location of a key's value, or of the table if the key is missing."""
     return (table.get(key) or table).place
 
 
 def known_keys(table: Table, keys: Iterable[str], problems: Problems) -> None:
-    """Say which keys of the table are none of these."""
+    """Report the table's keys that are not in `keys`."""
     for key, _ in table.pairs:
         if key.text not in keys:
             problems.say(f"unknown key `{key.text}`", key.place, near(key.text, keys, f"valid keys: {', '.join(keys)}"))
 
 
 def needed(table: Table, key: str, problems: Problems, hint: str | None = None) -> Scalar | None:
-    """Return the text that a key must have, `None` where it is missing or empty."""
+    """Return the scalar of a required key. Report a problem and return `None` if it is missing or empty."""
     node = table.get(key)
     if isinstance(node, Scalar) and node.text.strip():
         return node
@@ -47,7 +47,7 @@ def needed(table: Table, key: str, problems: Problems, hint: str | None = None) 
 
 
 def one_of(text: str, values: Iterable[str], table: Table, key: str, problems: Problems) -> str:
-    """Return the text of a key if it is one of these values, nothing otherwise; where there is no text, that was said before."""
+    """Return the text if it is one of `values`; otherwise report it and return "". Empty text is not reported again."""
     if text and text not in values:
         problems.say(f"`{text}` is not a value of `{key}`", place_of(table, key), near(text, values, f"one of {', '.join(values)}"))
         return ""

@@ -1,4 +1,4 @@
-"""Builds the nodes of `strict_yaml` from the events of PyYAML, for any text, and finds its problems."""
+"""Builds `strict_yaml` nodes from PyYAML's parser events and reports problems."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from supportable.facts.tuples import NamedTuple
 from supportable.files.yaml_nodes import DEPTH_MAX, Items, Node, Scalar, Table
 
 GIVE_UP_DEPTH = 200
-"""Nesting at which the rest of a file is not read: the parser's time grows with the square of the depth."""
+"""The nesting depth at which parsing stops, because the parser's time is quadratic in the depth."""
 NODES_MAX = 500_000
 
 _BEGINS = (yaml.ScalarEvent, yaml.SequenceStartEvent, yaml.MappingStartEvent)
-# JSON writes a character beyond the first 65,536 as two halves (RFC 8259, section 7), which YAML takes for none.
+# JSON escapes characters above U+FFFF as surrogate pairs (RFC 8259, section 7), which YAML rejects.
 _HALVES = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})(?:\\u([dD][c-fC-F][0-9a-fA-F]{2}))?")
 _HALF = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u[dD][c-fC-F][0-9a-fA-F]{2}")
 
@@ -43,21 +43,21 @@ def read_events(data: bytes, file: str) -> tuple[Node | None, list[Problem]]:
 
 
 def _joined(found: re.Match[bytes]) -> bytes:
-    """Return the character that two halves stand for, as YAML writes it; one half alone is none."""
+    """Convert a surrogate pair to a YAML escape. A lone surrogate becomes U+FFFD."""
     if found[3] is None:
         return found[1] + rb"\ufffd"
     return found[1] + rb"\U%08X" % (0x10000 + ((int(found[2], 16) - 0xD800) << 10) + int(found[3], 16) - 0xDC00)
 
 
 class _Open(NamedTuple):
-    """A sequence or mapping that has begun and not ended: the places of its keys so far, by key."""
+    """An unfinished sequence or mapping, with the locations of its keys so far."""
 
     node: Items | Table
     keys: dict[str, Place]
 
 
 class _Builder:
-    """Builds the tree from parser events, without recursion: nesting is counted, not trusted."""
+    """Builds the tree from parser events, without recursion and with a depth limit."""
 
     def __init__(self, file: str, problems: list[Problem]) -> None:
         self.file = file
@@ -70,7 +70,7 @@ class _Builder:
     def build(self, data: bytes) -> Node | None:
         """Return the tree of the first document."""
         documents = count = 0
-        # The kinds of events by how often they come.
+        # Event types are tested in order of frequency.
         for event in iter(getattr(yaml, "CBaseLoader", yaml.BaseLoader)(data).get_event, None):
             if isinstance(event, _BEGINS):
                 count += 1
@@ -93,7 +93,7 @@ class _Builder:
         return self.root
 
     def begin(self, event: yaml.ScalarEvent | yaml.SequenceStartEvent | yaml.MappingStartEvent) -> None:
-        """Take a scalar, or open a sequence or mapping."""
+        """Add a scalar, or open a sequence or mapping."""
         if self.skipped:
             self.skipped += not isinstance(event, yaml.ScalarEvent)
             return
@@ -113,7 +113,7 @@ class _Builder:
             self.keys.append(None)
 
     def end(self) -> None:
-        """Close what was opened last."""
+        """Close the innermost sequence or mapping."""
         if self.skipped:
             self.skipped -= 1
         else:
@@ -121,7 +121,7 @@ class _Builder:
             self.keys.pop()
 
     def attach(self, node: Node) -> None:
-        """Put a node where it belongs: as root, as item, as key, or as the value of the key before it."""
+        """Attach a node as the root, a list item, a key, or the value of the preceding key."""
         if not self.stack:
             self.root = node
             return

@@ -1,7 +1,4 @@
-"""What somebody wrote, before anyone interprets it: texts, sequences and mappings with their places.
-
-In: nothing; the loader of YAML and JSON builds these. Out: the nodes that `parse` turns into a pack.
-"""
+"""The nodes of a parsed YAML or JSON document: scalars, sequences and mappings, each with its location."""
 
 from __future__ import annotations
 
@@ -11,11 +8,11 @@ from supportable.errors import Place
 from supportable.facts.tuples import NamedTuple
 
 DEPTH_MAX = 40
-"""So deep may nodes be nested."""
+"""The maximum nesting depth."""
 
 
 class Scalar(NamedTuple):
-    """A text as written; `quoted` shows `"none"` from `none`."""
+    """An uninterpreted scalar. `quoted` distinguishes `"none"` from `none`."""
 
     text: str
     place: Place
@@ -36,7 +33,7 @@ class Table(NamedTuple):
     place: Place
 
     def get(self, key: str) -> Node | None:
-        """Return the value of `key`, `None` when it is not there."""
+        """Return the value of `key`, or `None` if it is missing."""
         return next((value for name, value in self.pairs if name.text == key), None)
 
 

@@ -1,7 +1,7 @@
-# What inventory tools and hand-kept lists call their columns. `fleet init` takes these as hints: the values decide.
-# Headers are compared in lower case, without blanks, punctuation and a number at the end.
+# Column names used by inventory tools and spreadsheets. `fleet init` treats these as hints: the values decide.
+# Headers are compared in lower case, without spaces, punctuation or a trailing number.
 
-# Headers by role, the surest first.
+# Headers by role, most reliable first.
 headers:
   machine: [
     server, server name, node, node name, cluster node, hostname, host name, computer, computer name, machine, machine name,
@@ -104,7 +104,7 @@ headers:
     clustered, is clustered, is cluster, in cluster, geclustert,
   ]
 
-# Headers that are composed of known words, as regular expressions. They rank behind those above.
+# Headers that are composed of known words, as regular expressions. They have lower priority than those above.
 patterns:
   machine: (primary|guest|short)?(server|host|computer|machine|device|node|vm|asset|display|endpoint|dns|netbios)+(fqdn|name)?
   instance: (sql|mssql|sqlserver|db|database)instance(name)?
@@ -113,10 +113,10 @@ patterns:
 
 # Parts of headers, as regular expressions.
 parts:
-  # What a header is about, before one of the `attributes`.
+  # The subject of a header, which precedes one of the `attributes`.
   system: current|guest|installed|device|os|operatingsystem|platform|distribution|distro
   product: current|installed|product|application|app|software|database|db|dbms|engine|instance
-  # A column with these words does not say what runs today.
+  # A column with these words does not describe the current state.
   planned: target|planned|recommended|previous|former|next|upgrade|migrat|desired|latest
   # With these words a header with "cluster" names a property of the cluster, or a cluster of something else.
   no failover cluster: >-
@@ -126,14 +126,14 @@ parts:
   # Only a list of virtual machines has such a column, and its plain `Cluster` is one of hosts.
   guests: vcpus?|numcpu|powerstate|esxi?host|vmhost|vcenter|resourcepool|vmwaretools|toolsstatus
 
-# How a header ends that gives a part of a release.
+# Suffixes of headers that give part of a release.
 attributes:
   version: (major|full)?(version|ver|release|build)+(no|number|level|string)?
   service_pack: (servicepack|sp)(level)?|productlevel
   cumulative_update: (cumulativeupdate|cu)(level)?
   edition: edition(name)?
 
-# States of machines that are gone.
+# States of decommissioned machines.
 retired: [
   non-active, retired, disposed, decommissioned, absent, stolen, scrapped, end of life, deleted, sold, archived, inactive, removed,
   außer Betrieb, ausgemustert, stillgelegt, verschrottet, entsorgt, abgebaut, ausgeschieden, inaktiv, gelöscht, retiré, hors service,
@@ -152,7 +152,7 @@ default_instances: [MSSQLSERVER, default]
 # Keys under which web services return their rows.
 json_rows: [records, result, results, value, data, items, rows]
 
-# Tools that are recognised by a header that begins with one of `signs`, and what follows for all their rows.
+# Tools that are recognised by a header that begins with one of `signs`, and the facts that apply to all their rows.
 tools:
   - name: RVTools
     signs: [visdk, osaccordingtothe]

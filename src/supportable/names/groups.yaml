@@ -1,4 +1,4 @@
-# What people call the groups of fields: the label first, then other keys. Fields have `label` and `keys` in their vocabulary.
+# Names of field groups: the label, then alternative keys. Fields have `label` and `keys` in their vocabulary.
 # This file is read line by line.
 
 groups:

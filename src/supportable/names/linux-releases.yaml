@@ -1,5 +1,5 @@
 # ID and the major part of VERSION_ID (Ubuntu: the whole of it) in /etc/os-release. A rebuild of RHEL is a system of its own.
-# Where two systems share an ID, NAME stands in its place.
+# If two systems share an ID, NAME is used instead.
 names: linux-releases
 about: Linux releases as /etc/os-release names them, ID and VERSION_ID.
 sources:

@@ -1,6 +1,6 @@
-# Words beside names: what a number counts, what makes a text open, what says nothing. Letter case, blanks and hyphens do not count.
+# Keywords around product names: update types, qualifiers and filler words. Case, spaces and hyphens are ignored.
 
-# These stand before a number.
+# Words that precede a number.
 numbered:
   service_pack: SP; SPS; Service Pack; Servicepack; Service Packs; Service Pack Level
   cumulative_update: CU; Cumulative Update; kumulatives Update; kumulative Update; kumulatives Aktualisierungspaket
@@ -11,34 +11,34 @@ truth:
   yes: yes; y; true; on; enabled; active; activated; ja; j; an; ein; aktiv; aktiviert; eingeschaltet; wahr; oui; vrai; sí; sim; 1; x
   no: no; n; false; off; disabled; inactive; deactivated; nein; aus; inaktiv; deaktiviert; ausgeschaltet; falsch; non; faux; não; nee; 0; not enabled; not active; nicht aktiv
 
-# Not there; no service pack is service pack 0.
+# Words for "absent". No service pack means service pack 0.
 absent:
   none: none; keins; keines; keine; keiner; kein; no; nothing; ohne; without; nicht vorhanden; no service pack; no SP; kein Service Pack; ohne Service Pack; no update; kein Update
   rtm: RTM; RTW
 
-# After these, or before those, a release is one of several: nothing is guessed.
+# Qualifiers such as "or later", which leave the adjacent release undetermined.
 open:
   after: or later; or newer; or higher; or above; or greater; or later version; or later versions; or newer version; or higher version; and later; and newer; and higher; and above; and later versions; and up; upwards; onwards; oder neuer; oder höher; oder später; oder aktueller; und neuer; und höher; und später; or earlier; or older; or lower; and earlier; and older; oder älter; oder früher; und älter
   before: at least; minimum; min; mindestens; newer than; later than; older than; earlier than; before; up to; until; bis; vor; neuer als; älter als; not; no; without; nicht; kein; keine; ohne; except; außer
 
-# Things outside the catalogue whose names contain one that is in it. They say nothing of it.
+# Other products whose names contain a known name. They must not match it.
 elsewhere:
   systems: Windows Storage Server; Windows Small Business Server; Small Business Server; Windows SBS; Windows Home Server; Windows Multipoint Server; Windows Embedded; Windows XP; Windows Vista; Windows 7; Windows 8; Windows 8.1; Windows 10; Windows 11; Windows Phone; Windows CE; Oracle Solaris; Red Hat Satellite; Red Hat Gluster Storage; SUSE Manager; SUSE Rancher; SUSE Linux Enterprise Desktop; SUSE Linux Enterprise Micro; SLED; openSUSE; openSUSE Leap; Ubuntu Core; Ubuntu Desktop
   products: Exchange Online; Exchange Hybrid Agent; Azure SQL; Azure SQL Database; Azure SQL Managed Instance; SQL Server Reporting Services; SQL Server Analysis Services; SQL Server Integration Services; SQL Server Management Studio; SQL Server Native Client; SQL Server Compact; SQL Server Browser; SQL Developer; Oracle Client; Oracle Enterprise Manager; Oracle WebLogic; Oracle WebLogic Server; Oracle E-Business Suite; Oracle NoSQL; Oracle Java; MS Project Server
   platforms: VMware Tools; VMware Horizon; VMware Workstation; VMware Fusion; VMware Player; VMware HA; vSphere HA; Azure AD; Azure Active Directory; Azure DevOps; Google Chrome; Google Workspace; Amazon Linux
 
-# These say nothing by themselves.
+# Filler words.
 silent:
   words: Microsoft; MS; Corporation; Corp; Inc; Ltd; GmbH; Edition; Editions; Version; Versions; Ver; V; Release; Rel; Build; the; a; an; of; on; in; with; for; and; from; by; to; at; is; are; runs; running; installed; auf; mit; für; und; von; im; in; unter; läuft; laufen; der; die; das; ein; eine; server; servers; software; product; system; systems; operating system; OS; Betriebssystem; Linux; GNU; based; cluster; clustered; Cluster Edition; nodes; node; Knoten; database; Datenbank; LTS; GDR; Final; Maipo; Ootpa; Plow; Santiago; Tikanga; Coughlan; Xenial Xerus; Bionic Beaver; Focal Fossa; Jammy Jellyfish; Noble Numbat; Desktop Experience; Full; Full Installation; Hypervisor; virtual machine; VM; guest; R; TM; C; N; 1607; 1809; 20H2; 21H2; 24H2; Copyright; Evaluation; Eval; Core-based Licensing; per core; Server CAL; multilanguage; English; German; Deutsch; Englisch
 
-# These are names only where their own field is written.
+# Names that are recognised only as the value of their own field.
 weak:
   words: SAP; scale-up; scale-out; general use; disk; share; cloud; Dev; angi; Essential; DHCP; other; andere; andre; sonstige; sonstiges; member; Mitglied; Google; Amazon; DC; AG; Always On; standalone; workgroup; Arbeitsgruppe; active; Webserver; Web Server; Application Server; Local; SAN; support; CRS; OTC; AutoStart; no; kein; keiner; ohne; Hardware; Blech; guest; file share; disk only; MNS; active/standby; virtual; VM
 
-# The cluster software of a Linux that is named before.
+# Words for the cluster software of the preceding Linux distribution.
 linux:
   words: HA; High Availability; HA Add-On; HAE; HA Extension; HA Cluster; High Availability Cluster
 
-# These are not read as a name with a typing mistake.
+# Words that must not be treated as typos of a name.
 ordinary:
   words: fields; files; series; stands; takes; write

@@ -1,1 +1,1 @@
-"""Evidence collected where it arises: a table of what is asked of a machine, what runs it, and what takes secrets out of it."""
+"""The evidence collector: the items to collect, the code that runs them, and redaction."""

@@ -1,7 +1,7 @@
-"""Items of a table -> what this machine answers: bytes without secrets, or why there are none.
+"""Runs the collector's commands and reads its files, returning redacted bytes or the reason for a failure.
 
-In: items, where commands are found, how long each may take. Out: `Fetched` for every item. Nothing is written; a command gets no input,
-runs in the root folder with a plain environment, and is ended with its children at its time limit (`files/processes.py`).
+Nothing is written. Commands get no input, run in the root folder with a minimal environment, and are killed with their children at the time
+limit (see `files/processes.py`).
 """
 
 from __future__ import annotations
@@ -25,13 +25,13 @@ from supportable.evidence.manifest import CollectedItem
 from supportable.files.processes import guarded, run_process
 
 BYTES_MAX = 16 * 1024 * 1024
-"""The most that is taken of one output or file."""
+"""The size limit for one output or file."""
 
 FILES_MAX = 64
-"""The most files that one pattern brings."""
+"""The maximum number of files per pattern."""
 
 _SYSTEM_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
-# Folders of products that a search path often lacks; in a folder that is not there, nothing is found.
+# Product folders that are often missing from PATH.
 _PRODUCT_PATH = (
     "/opt/VRTSvcs/bin",
     "/opt/VRTS/bin",
@@ -46,9 +46,9 @@ _PRODUCT_PATH = (
 
 
 class Fetched(NamedTuple):
-    """One entry of the manifest, its bytes as they go into the bundle (`None` unless collected), and whether it shows a cluster.
+    """A manifest entry, its redacted bytes (`None` unless collected), and whether it indicates a cluster.
 
-    `item` is the name of the item that brought it.
+    `item` is the name of the item that produced it.
     """
 
     entry: CollectedItem
@@ -58,9 +58,9 @@ class Fetched(NamedTuple):
 
 
 class Around(NamedTuple):
-    """What a collection runs in: the root of files, the variables of commands, and the longest time for one command.
+    """The environment of a collection: the file system root, the commands' variables, and the time limit per command.
 
-    `login` allows the items that log in to a database; their clients get some of the `users_variables`.
+    `login` enables the items that log in to a database. Their clients receive some of the `users_variables`.
     """
 
     root: Path
@@ -71,7 +71,7 @@ class Around(NamedTuple):
 
 
 def around(environment: Mapping[str, str], limit_s: float | None = None, root: Path = Path("/"), *, login: bool = False) -> Around:
-    """Return what commands run in: system folders before the user's own, plain language, wide lines, no settings of the user's."""
+    """Return the command environment: system folders first in PATH, the C locale, wide lines, and no user settings."""
     system = [str(root / folder.lstrip("/")) for folder in (*_SYSTEM_PATH, *_PRODUCT_PATH)]
     path = os.pathsep.join(dict.fromkeys((*system, *environment.get("PATH", "").split(os.pathsep))))
     kept = {name: environment[name] for name in ("HOME", "TMPDIR") if name in environment}
@@ -79,7 +79,7 @@ def around(environment: Mapping[str, str], limit_s: float | None = None, root: P
 
 
 def fetch(items: Sequence[Item], where: Around, is_given_up: Callable[[], bool], told: Callable[[str], None]) -> Iterator[Fetched]:
-    """Yield what each item brings, in order; `told` hears what is being asked before it is."""
+    """Yield the results of each item in order. `told` is called with each command or file before it is tried."""
     brought: dict[str, CollectedItem] = {}
     for item in items:
         if is_given_up():
@@ -89,7 +89,7 @@ def fetch(items: Sequence[Item], where: Around, is_given_up: Callable[[], bool],
             continue
         tried: list[Fetched] = []
         for way in item.ways:
-            # What hangs for one form of a question hangs for the next, and a login that was refused is not tried again.
+            # If one command timed out, its alternative would too. A failed login is not retried.
             if isinstance(way, Run) and any(_ends_the_item(result.entry, item) for result in tried):
                 continue
             told(way.how)
@@ -111,12 +111,15 @@ def _ends_the_item(entry: CollectedItem, item: Item) -> bool:
 
 
 def _worth_telling(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
-    """Return what was fetched, with the command that a file was taken instead of; else the last that failed, or one line for none."""
+    """Select the results to record: those collected, plus any failed command that a file replaced.
+
+    If nothing was collected, return the last failure, or a single "not found" entry.
+    """
     here = [result for result in tried if result.entry.outcome != "not-here"]
     kept = [result for result in here if result.data is not None]
     if not kept:
         hows = " or ".join(dict.fromkeys(result.entry.how for result in tried))
-        # The older form of a command tells in plain words what is wrong with both.
+        # The last alternative is the older command, whose error message is plain text.
         return here[-1:] or [result._replace(entry=result.entry._replace(how=hows)) for result in tried[:1]]
     if kept[0].entry.name.startswith("files/"):
         instead = f"; `{kept[0].entry.how}` was collected instead" if len(item.ways) > 1 else ""
@@ -124,12 +127,12 @@ def _worth_telling(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
             if result.data is None:
                 kept.append(result._replace(entry=result.entry._replace(reason=result.entry.reason + instead)))
         return kept
-    # One of several homes may have failed.
+    # Keep the failures of individual product homes.
     return [result for result in here if result.data is not None or result.entry.how.startswith("/")]
 
 
 def _runs(way: Run, item: Item, where: Around, is_given_up: Callable[[], bool], file: str) -> Iterator[Fetched]:
-    """Run a command from each of its homes, else from the search path; `file` is the path of the file that the item needs."""
+    """Run a command from each of its homes, or else from PATH. `file` is the path of the file that the item depends on."""
     program, *arguments = (str(where.root / file.lstrip("/")) if word == FILE else word for word in way.command)
     home = way.home and (way.home._replace(named_in=file) if way.home.named_in == FILE else way.home)
     homes = programs(program, home, where.root) if home else []
@@ -157,7 +160,7 @@ def _run(way: Run, line: str, item: Item, where: Around, is_given_up: Callable[[
     if ran.timed_out:
         return Fetched(entry._replace(outcome="timed-out", reason=f"`{way.how}` {ran.why}"))
     if ran.exit_code not in way.answers:
-        # Some clients of databases write their errors to standard output.
+        # Some database clients write errors to standard output.
         words = stderr.text or (stdout.text if item.login else "")
         return Fetched(entry._replace(outcome=_outcome(words), reason=_why(way.how, ran.exit_code, ran.why, words)))
     if stdout.is_too_large:
@@ -176,7 +179,7 @@ def _why(how: str, code: int | None, why: str, words: str) -> str:
 
 
 def _said(words: str) -> str:
-    """Return the first line that a command wrote about its trouble, as the end of a reason."""
+    """Return the first line of a command's error output, formatted as the suffix of a reason."""
     line = next((text.strip() for text in words.splitlines() if text.strip()), "")
     shown = "".join(char if char.isprintable() else "?" for char in line[:200])
     return f": {shown}" if shown else ""
@@ -219,7 +222,7 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
     entry = CollectedItem(way.name, way.how, "not-here")
     started = time.monotonic()
     try:
-        # A pipe without a writer would block for ever.
+        # Opening a pipe without a writer would block forever.
         with os.fdopen(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_CLOEXEC | os.O_NOCTTY), "rb") as file:
             if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
                 return Fetched(entry._replace(outcome="failed", reason=f"`{way.path}` is not a regular file"))
@@ -245,7 +248,7 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
 
 
 class _Output:
-    """What a command writes, as long as it is not too much."""
+    """Buffers a command's output up to a size limit."""
 
     def __init__(self, most: int) -> None:
         self.kept = bytearray()
@@ -259,5 +262,5 @@ class _Output:
 
     @property
     def text(self) -> str:
-        """What is kept, as text without secrets."""
+        """The buffered output as redacted text."""
         return redact(bytes(self.kept))[0].decode("utf-8", "replace")

@@ -1,4 +1,4 @@
-"""The parts of the collector's table: an `Item` is one thing to collect, with the ways to get it and what it is for."""
+"""The types that define what the collector gathers: an `Item` has a purpose and alternative ways to collect it."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 FILE = "FILE"
-"""In a command: the path of the file that the item `needs`."""
+"""A placeholder in a command for the path of the file that the item `needs`."""
 
 
 class Home(NamedTuple):
-    """Folders in which a product keeps programs that are not on the search path.
+    """The folders that hold a product's programs, if they are not on PATH.
 
-    `folder` may hold `*`, or `{}` for what the first group of `pattern` matches in the file `named_in`.
+    `folder` can contain `*`, or `{}` for the first group that `pattern` matches in the file `named_in`.
     """
 
     folder: str
@@ -26,9 +26,9 @@ class Home(NamedTuple):
 
 
 class Run(NamedTuple):
-    """A command whose output becomes `commands/<file>`; it has answered when it wrote something and its exit code is among `answers`.
+    """A command whose output is saved as `commands/<file>`. It succeeds if it prints something and its exit code is in `answers`.
 
-    With a `home` it runs once for each such folder that has it, else from the search path. `given` is its standard input.
+    With a `home`, it runs once per folder that contains the program, falling back to PATH. `given` is its standard input.
     """
 
     file: str
@@ -43,20 +43,20 @@ class Run(NamedTuple):
 
     @property
     def how(self) -> str:
-        """The command as a line for a shell."""
+        """The command as a shell command line."""
         line = " ".join(map(_quoted, self.command))
         return f"echo {_quoted(self.given)} | {line}" if self.given else line
 
 
 def _quoted(word: str) -> str:
-    """Quote a word for a shell; SQL with its own single quotes stays legible in double ones."""
+    """Quote a word for a shell, using double quotes around SQL that contains single quotes to keep it readable."""
     return f'"{word}"' if "'" in word and set(word).isdisjoint('"$`\\!') else shlex.quote(word)
 
 
 class Copy(NamedTuple):
-    """A file that becomes `files/<path>`; the last part of the path may hold a `*`.
+    """A file that is saved as `files/<path>`. The last path segment can contain `*`.
 
-    With `only`, it is taken where this is all that it says, and left where it says anything else.
+    If `only` is set, the file is collected only if that is its entire content.
     """
 
     path: str
@@ -72,7 +72,7 @@ class Copy(NamedTuple):
 
 
 class Settings(NamedTuple):
-    """Configuration files that also hold passwords: of each file at `paths`, only what `keep` returns is taken, if anything."""
+    """Configuration files that can contain passwords. From each file in `paths`, only the result of `keep` is collected."""
 
     paths: tuple[str, ...]
     keep: Callable[[str], str]
@@ -87,10 +87,11 @@ class Settings(NamedTuple):
 
 
 class Item(NamedTuple):
-    """One thing to collect: what it is for (`why`, and the fields it serves), how, and how many seconds each way may take.
+    """An item to collect: its purpose (`why`), the fields it `serves`, the `ways` to collect it, and the time limit for each.
 
-    `cluster`: an answer shows that a cluster service is here. `needs`: the name of an earlier item without which this one is left out.
-    `login`: it logs in to a database. `by_hand`: the scripts (`script.py`) that have its first way, which must then print no secret.
+    `cluster` means that success indicates a cluster service. `needs` names an earlier item without which this one is skipped. `login` means
+    that it logs in to a database. `by_hand` lists the manual scripts (`script.py`) that include its first way, which must then print no
+    secrets.
     """
 
     why: str

@@ -1,7 +1,7 @@
-"""The table of what is collected on a Linux machine: cluster services and the machine; `products.py` has the rest.
+"""The items collected on Linux for cluster services and the machine itself. `products.py` has the others.
 
-Every command only asks, and its options stand in these two files and nowhere else, so reading them (or `supportable collect --list`) is
-reading all that will run. The ways of an item are tried in order until one answers; where none does, the manifest says why.
+All commands are read-only, and all their options are in these two files, so reviewing them (or `supportable collect --list`) covers
+everything that runs. An item's alternatives are tried in order; if none succeeds, the manifest records why.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ SERVICES = (
     "cman",
     "rgmanager",
 )
-"""The services whose state is asked of systemd."""
+"""The services whose state is queried from systemd."""
 
 _SERVICE_PROPERTIES = "--property=Id,LoadState,ActiveState,UnitFileState"
 
@@ -108,7 +108,7 @@ _COROSYNC = (
         by_hand=("pacemaker", "proxmox-ve"),
     ),
     Item(
-        # It ends with 2 where there is no quorum, which is an answer (corosync-quorumtool.c, show_status).
+        # Exit code 2 means "no quorum", which is a valid result (corosync-quorumtool.c, show_status).
         "votes and quorum as this node sees them",
         ("cluster.have_quorum", "cluster.expected_votes"),
         (Run("corosync-quorumtool.txt", ("corosync-quorumtool", "-s"), (0, 1, 2)),),
@@ -168,7 +168,7 @@ _MACHINE = (
     Item("the service pack of older SLES", ("nodes.os.release", "nodes.os.service_pack"), (Copy("/etc/SuSE-release"),)),
     Item("kernel and architecture", ("nodes.os.architecture",), (Run("uname.txt", ("uname", "-a")),), by_hand=("linux",)),
     Item(
-        # It ends with 1 and writes `none` on a physical machine: systemd-detect-virt(1).
+        # On a physical machine it prints `none` and exits with 1: systemd-detect-virt(1).
         "whether the machine is virtual, according to systemd",
         ("nodes.virtual", "nodes.hypervisor"),
         (Run("systemd-detect-virt.txt", ("systemd-detect-virt",), (0, 1)),),
@@ -200,4 +200,4 @@ _MACHINE = (
 )  # fmt: skip
 
 ITEMS: tuple[Item, ...] = (*_PACEMAKER, *_COROSYNC, *_OTHER_CLUSTERS, *PRODUCTS, *_MACHINE)
-"""Everything that is collected, in the order in which it is."""
+"""All items, in collection order."""

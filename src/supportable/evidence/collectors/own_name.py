@@ -1,4 +1,4 @@
-"""What was collected on a machine -> what its cluster calls it, which need not be its host name."""
+"""Determines a machine's node name in its cluster, which can differ from its host name."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from supportable.facts.deployment import item_key
 
 
 def own_name(texts: Mapping[str, str], host: str) -> str:
-    """Return the machine's name in its cluster, else `host`; `texts` has what each item brought, by the item's name."""
+    """Return the machine's node name, or else `host`. `texts` holds the collected text by item name."""
     pacemaker = texts.get("commands/crm_node.txt", "").split()
     patroni = re.findall(r"""(?m)^name: ["']?([\w.-]+)""", texts.get(PATRONI.name, ""))
     return next(iter((*pacemaker, *patroni, *_galera_member(texts, host))), host)
 
 
 def _galera_member(texts: Mapping[str, str], host: str) -> list[str]:
-    """Return the members in Galera's address that are this machine: they are listed by name or by address."""
+    """Return the entries of Galera's cluster address that match this machine, by name or by IP address."""
     settings = texts.get(GALERA.name, "")
     members = [member.partition(":")[0].strip() for listed in re.findall(r"gcomm://([\w.:, -]+)", settings) for member in listed.split(",")]
     stated = re.findall(r"""(?i)wsrep[_-]node[_-](?:address|name)\s*=\s*["']?([\w.-]+)""", settings)

@@ -1,4 +1,4 @@
-"""Where the collector finds files and programs on a machine, and as whom it runs a program from a product's own folder."""
+"""Locates files and programs for the collector, and selects the account that runs a product's programs."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 from supportable.evidence.collectors.items import Home
 
 HOMES_MAX = 8
-"""The most folders from which one command is run."""
+"""The maximum number of folders from which one command is run."""
 
 _NAMING_MAX = 1024 * 1024
 
@@ -26,12 +26,12 @@ def below(root: Path, pattern: str) -> list[Path]:
 
 
 def _may_enter(folder: Path) -> bool:
-    """Return false for a folder that is there and closed to this user: a file in it is then reported as not permitted."""
+    """Return false if the folder exists but this user cannot enter it, so that its files are reported as "permission denied"."""
     return not os.access(folder, os.F_OK) or os.access(folder, os.X_OK)
 
 
 def programs(name: str, home: Home, root: Path) -> list[Path]:
-    """Return the program in each folder of a home that has it, each once."""
+    """Return the distinct paths of a program in the folders of a home."""
     if home.named_in:
         named = re.findall(home.pattern, _text(root / home.named_in.lstrip("/")), re.MULTILINE)
         folders = [root / home.folder.format(folder).lstrip("/") for folder in named]
@@ -52,13 +52,13 @@ def _text(path: Path) -> str:
 
 
 def as_its_owner(line: str, program: Path) -> tuple[str, ...] | None:
-    """Return the command with which root runs a line as the account that can change the program; `None` where that is not needed.
+    """Return the command that lets root run `line` as the account that can modify the program, or `None` if that is not needed.
 
-    Root must not run what a database's account can replace, and such programs need that account's environment.
+    Root must not run a program that a database account can replace, and such programs need that account's environment.
     """
     if os.geteuid() != 0:
         return None
-    # Imported here because Windows, where `--list` and `--script` also work, has no such module.
+    # Imported lazily: `--list` and `--script` also run on Windows, which has no `pwd` module.
     import pwd
 
     real = program.resolve()

@@ -1,6 +1,6 @@
-"""The part of the Linux table that asks databases, and cluster products that do not rest on Pacemaker.
+"""The items collected on Linux for databases and for cluster products that are not based on Pacemaker.
 
-An item with `login` runs only when the user asks for it, as that user, with what the client finds in its own files and `CREDENTIALS`.
+Items with `login` run only on request, as the current user, with the client's own configuration files and the variables in `CREDENTIALS`.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ CREDENTIALS = {
     "sqlplus": ("ORACLE_", "TNS_ADMIN", "LD_LIBRARY_PATH"),
     "patronictl": ("PATRONI_",),
 }
-"""How the names of the variables begin that a client is given from the user's environment; no other command sees them."""
+"""Prefixes of the environment variables that each client receives. No other command sees them."""
 
 _RELEASE = ("workload.product", "workload.release")
 
@@ -160,7 +160,7 @@ _HANA = (
     ),
 )
 
-# An instance has a self-signed certificate unless somebody gave it another, so it is trusted (-C), on this machine only.
+# Instances use a self-signed certificate by default, so it is trusted (-C), for localhost only.
 _SQLCMD = ("sqlcmd", "-S", "localhost", "-C", "-b", "-Q")
 _REPLICAS = (
     "SELECT g.name, g.basic_features, g.cluster_type_desc, r.replica_server_name, r.availability_mode_desc, r.failover_mode_desc"

@@ -1,48 +1,48 @@
-"""Bytes of a command or file -> the same without passwords, keys, tokens, logins and mail addresses, and how many were taken out.
+"""Removes passwords, keys, tokens, logins and email addresses from collected data.
 
-In: what is about to go into a bundle. Out: bytes with as many lines. Only values go, never their names, so that what a reader looks for is
-where it was. What one would get wrong: `token` is also the name of corosync's time-out, which is a fact and no secret.
+Only values are replaced. Setting names and line numbers are preserved for the readers. corosync's `token` is a timeout, not a secret, and
+is kept.
 """
 
 from __future__ import annotations
 
 import re
 
-SECRET = "[secret]"  # noqa: S105 - what stands where a secret was
+SECRET = "[secret]"  # noqa: S105 - a placeholder, not a secret
 ADDRESS = "[mail address]"
 
 _WORDS = (
     r"pass(?:word|wd|phrase|code)|pwd|pword|secret|token|communit(?:y|ies)|credential|login|authkey"
     r"|(?:api|access|private|priv|auth|secret|ssh|shared|encryption|host)[ _.-]?key|(?:sst|basic)[_-]auth|hexadecimal[_-]kg"
 )
-# Whole names, alone or after an underscore or dot: `user`, `snmp_user`, but not `users_max`.
+# These match only as a complete last segment: `user` and `snmp_user`, but not `users_max`.
 _WHOLE = r"(?:^|[_.-])(?:user(?:name)?|pass|key|pin)$"
 _NAMES_SECRET = re.compile(rf"(?i){_WORDS}|{_WHOLE}")
 
 _TAG = re.compile(r"<[A-Za-z][\w:.-]*(?:\s+[\w:.-]+\s*=\s*(?:\"[^\"]*\"|'[^']*'))+\s*/?>")
 _ATTRIBUTE = re.compile(r"""([\w:.-]+)(\s*=\s*)("[^"]*"|'[^']*')""")
 _ELEMENT = re.compile(r"<([A-Za-z][\w.-]*)((?:\s[^<>]*)?)>([^<>]+)</\1\s*>")
-# A name and what parts it from its value: `name = `, `"name": `, `name (u32) = `, or an option of a command. Names are looked at whole and
-# once (possessive), so that a blob of letters costs no more than its length.
+# A name and its separator (`name = `, `"name": `, `name (u32) = `), or a command option. Possessive quantifiers keep the time linear on
+# long runs of letters.
 _NAMED = re.compile(
     r"""(?<![\w.-])(?:(?P<name>[\w.-]++)["']?[ \t]{0,20}(?:\([a-z0-9]{1,10}\)[ \t]{0,20})?(?:=>?|:)[ \t]{0,20}"""
     r"""|(?P<option>--?[\w.-]++)[ \t]{1,20}(?!-))"""
 )
-# What has no quotes ends at a space or an end tag; a quote that is not closed makes the rest of the line the value.
+# An unquoted value ends at a space or an end tag. After an unclosed quote, the value is the rest of the line.
 _BEHIND = re.compile(r"\"(?:[^\"\\\n]|\\.)*\"|'[^'\n]*'|[\"'][^\n]*|(?<==)\{[^{}\n]{1,200}\}(?=;)|(?:(?!</)\S)+")
 _BLOCK = re.compile(r"(?P<name>\b(?:UserNames|Users))(?P<mark>\s*=\s*\{)(?P<value>[^{}]*)(?=\})")
 _PEM = re.compile(r"-----BEGIN [^-\n]*(?:KEY|CERTIFICATE)[^-\n]*-----.*?(?:-----END [^-\n]*-----|\Z)", re.DOTALL)
 _KNOWN = re.compile(r"(?i:\bbearer\s+)[\w.~+/=-]{8,}|\beyJ[\w-]{8,}\.[\w-]+(?:\.[\w-]*)?|\bAKIA[0-9A-Z]{12,}\b")
-# User and password in an address, and in a connection string of Oracle: `scott/tiger@orders`.
+# User name and password in a URL, or in an Oracle connection string: `scott/tiger@orders`.
 _IN_URL = re.compile(r"(?<=://)[^/\s:@\"'<>]+:[^/\s\"'<>]+(?=@)|(?<![^\s=\"'])\w{1,128}/[^/\s@\"'<>]{1,128}(?=@[\w/(])")
-# The part before the @ of a systemd template looks like an account: `postgresql@14-main.service`.
+# Exclude systemd template units, which look like email addresses: `postgresql@14-main.service`.
 _MAIL = re.compile(r"[\w.+-]{1,64}@(?![\w.-]*\.(?:service|socket|target|timer|mount|scope|slice|path)\b)[\w-]+(?:\.[\w-]+)+")
 # corosync.conf writes `token: 3000`, corosync-cmapctl `totem.token (u32) = 3000`: corosync.conf(5), cmap_keys(7).
 _TIME_OUT = re.compile(r"(?m)^[ \t]*token(?:_\w+)?[ \t]*:[ \t]*\d{1,9}[ \t]*$|^[\w.]*\btotem\.[\w.]+ \([ui]\d+\) = \d+$")
 
 
 def redact(data: bytes) -> tuple[bytes, int]:
-    """Return the bytes without secrets, and how many were taken out.
+    """Return the redacted bytes and the number of redactions.
 
     >>> redact(b'<nvpair name="passwd" value="Sommer12"/>')
     (b'<nvpair name="passwd" value="[secret]"/>', 1)
@@ -66,7 +66,7 @@ def redact(data: bytes) -> tuple[bytes, int]:
 
 
 def _outside(text: str, taker: _Taker) -> str:
-    """Take the values of pairs and options, but leave corosync's time-outs and what is a tag: attributes were looked at one by one."""
+    """Redact the values of pairs and options, skipping corosync timeouts and XML tags, whose attributes are already handled."""
     kept = sorted([*_TIME_OUT.finditer(text), *_TAG.finditer(text)], key=re.Match.start)
     parts: list[str] = []
     at = 0
@@ -78,7 +78,7 @@ def _outside(text: str, taker: _Taker) -> str:
 
 
 def _pairs(text: str, taker: _Taker) -> str:
-    """Take the values that stand behind names, and behind options of commands."""
+    """Redact the values that follow secret setting names and command options."""
     parts: list[str] = []
     at, found = 0, _NAMED.search(text)
     while found is not None:
@@ -91,15 +91,15 @@ def _pairs(text: str, taker: _Taker) -> str:
 
 
 class _Taker:
-    """Replaces what patterns find, and counts."""
+    """Replaces matches and counts the replacements."""
 
     def __init__(self) -> None:
         self.count = 0
 
     def taken(self, original: str) -> str:
-        """Return what stands for a secret: in its quotes, and on as many lines."""
+        """Return the placeholder for a secret, preserving its quotes and number of lines."""
         plain = original.strip("\"'").strip()
-        # A bracket opens a list, whose pairs are looked at one by one.
+        # A bracket starts a nested structure, whose pairs are checked individually.
         if plain in ("", SECRET, ADDRESS, "{", "[", "("):
             return original
         self.count += 1
@@ -124,7 +124,7 @@ class _Taker:
         return f"<{found[1]}{found[2]}>{self.taken(found[3])}</{found[1]}>"
 
     def tag(self, found: re.Match[str]) -> str:
-        """Take the `value` of a pair whose `name` names a secret, and attributes that name one themselves."""
+        """Redact the `value` attribute if `name` indicates a secret, and any attribute whose own name does."""
         tag = found[0]
         attributes = {name: text[1:-1] for name, _, text in _ATTRIBUTE.findall(tag)}
         named = _NAMES_SECRET.search(attributes.get("name", "")) is not None
@@ -136,7 +136,7 @@ class _Taker:
             secret = (named and name == "value") or (name not in spared and _NAMES_SECRET.search(name) is not None)
             if secret:
                 return f"{name}{mark}{self.taken(text)}"
-            # Mount options and command lines are values that hold pairs themselves.
+            # Values such as mount options and command lines can contain further pairs.
             return str(attribute[0]) if name in ("id", "name") else f"{name}{mark}{text[0]}{_pairs(text[1:-1], self)}{text[0]}"
 
         return _ATTRIBUTE.sub(one, tag)

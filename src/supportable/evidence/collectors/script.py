@@ -1,6 +1,6 @@
-"""A product -> the few commands to run by hand where nothing may be installed, taken from the lists that the collectors run.
+"""Prints a product's collector commands for manual use on machines where nothing can be installed.
 
-Nobody takes secrets out of what is run by hand, so these are only commands that print none.
+Manually collected output is not redacted, so only commands that print no secrets are included.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from supportable.pages.words import filled
 
 
 class Script(NamedTuple):
-    """The commands for a product: on Linux the items whose `by_hand` has one of `parts`, on Windows the items of these names."""
+    """A product's commands. `parts` selects items by `by_hand` on Linux and by name on Windows."""
 
     title: str
     parts: tuple[str, ...]
@@ -81,7 +81,7 @@ def products(*, windows: bool) -> Mapping[str, Script]:
 
 
 def script(product: str, *, windows: bool, width: int) -> str:
-    """Return the commands for a product with comments, or for `list` the products. One that runs only on Windows needs no `windows`."""
+    """Return a product's commands with instructions, or the product names for `list`. Windows-only products imply `windows`."""
     name = "-".join(product.lower().split())
     name = _OTHER_NAMES.get(name, name)
     listed = {"Linux": ", ".join(LINUX), "Windows (`--windows`)": ", ".join(sorted(products(windows=True)))}

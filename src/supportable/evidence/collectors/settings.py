@@ -1,7 +1,7 @@
-"""A configuration file that also holds passwords -> only the settings that facts rest on, each on its own line number.
+"""Extracts an allow-list of settings from configuration files that can contain passwords.
 
-Everything that is not listed here becomes an empty line, comments too: a password may stand anywhere in such a file (in a connection
-string, an archive command, a block of several lines), so no pattern for secrets is relied on.
+All other lines, including comments, are emptied, which preserves line numbers. Pattern-based redaction is not enough here, because a
+password can appear anywhere: in a connection string, an archive command or a multi-line block.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ _GALERA_LINE = re.compile(
 
 
 def patroni_settings(text: str) -> str:
-    r"""Return what is kept of Patroni's configuration; nothing of a file that names no cluster.
+    r"""Return the allowed lines of a Patroni configuration, or an empty string if it has no cluster name.
 
     >>> patroni_settings("scope: shop # ours\nrestapi:\n  auth: |\n    name: x\n  listen: a:1\n")
     'scope: shop\nrestapi:\n\n\n  listen: a:1\n'
@@ -43,7 +43,7 @@ def patroni_settings(text: str) -> str:
 
 
 def galera_settings(text: str) -> str:
-    r"""Return what is kept of an option file of MariaDB; nothing of a file without a setting of Galera.
+    r"""Return the allowed lines of a MariaDB option file, or an empty string if it has no Galera setting.
 
     >>> galera_settings("[galera]\nwsrep_sst_auth=a:b\nwsrep_on=ON # since May\n")
     '[galera]\n\nwsrep_on=ON\n'

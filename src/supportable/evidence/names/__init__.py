@@ -1,6 +1,6 @@
-"""Names and facts: what people call a value, and what the words of people say.
+"""Converts between field values and the names that people use for them.
 
-The names stand in the vocabularies of the packs. Identifiers (`rhel-9`) are for files and machines; whatever people read has names.
+The names come from the pack vocabularies. Identifiers (`rhel-9`) are for files and programs; text for people uses names.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ _UNITS = {"_ms": " ms", "_percent": " %"}
 
 
 def name_of(field: str, value: Value | _Absent) -> str:
-    """Return the short name that people read; yes, no and none for what is no name.
+    """Return the short display name of a value, or yes, no or none.
 
     >>> name_of("nodes.os.release", "rhel-9"), name_of("workload.cumulative_update", 15), name_of("nodes.virtual", True)
     ('RHEL 9', 'CU15', 'yes')
@@ -35,7 +35,7 @@ def name_of(field: str, value: Value | _Absent) -> str:
 
 
 def full_name_of(field: str, value: Value | _Absent) -> str:
-    """Return the full name, as the maker writes it.
+    """Return the full name of a value, as its vendor writes it.
 
     >>> full_name_of("nodes.os.release", "rhel-9"), full_name_of("nodes.os.minor_release", 4)
     ('Red Hat Enterprise Linux 9', 'minor release 4')
@@ -44,7 +44,7 @@ def full_name_of(field: str, value: Value | _Absent) -> str:
 
 
 def issuer_name(issuer: str) -> str:
-    """Return the name of an issuer; one that no table names is called by its identifier, each word with a capital.
+    """Return an issuer's display name. An unknown issuer's identifier is returned with each word capitalised.
 
     >>> issuer_name("red-hat"), issuer_name("contoso-care")
     ('Red Hat', 'Contoso Care')
@@ -59,7 +59,7 @@ def issuer_name(issuer: str) -> str:
 
 
 def issuer_called(text: str) -> str:
-    """Return the identifier of the issuer that a text names, the text itself for one that no table names.
+    """Return the identifier of the issuer with this name, or the text itself if the name is unknown.
 
     >>> issuer_called("Microsoft"), issuer_called("RedHat"), issuer_called("contoso")
     ('microsoft', 'red-hat', 'contoso')
@@ -83,7 +83,7 @@ def _named(field: str, value: Value | _Absent, *, full: bool) -> str:
         if words is not None:
             return f"{words[full]}{value}" if value or words[0] not in _NONE_OF else _NONE_OF[words[0]]
         return f"{value}{next((unit for ending, unit in _UNITS.items() if field.endswith(ending)), '')}"
-    # Imported here because many runs print no name, and the command must start fast.
+    # Imported lazily for fast startup: many runs print no name.
     from supportable.evidence.names.table import names_of
 
     names = names_of(field, value)
@@ -91,14 +91,14 @@ def _named(field: str, value: Value | _Absent, *, full: bool) -> str:
 
 
 def understand(text: str, *, field: str | None = None, known: Mapping[str, Value] | None = None) -> Understood:
-    """Return every field that a text names, with places, questions and what was not understood.
+    """Parse a text into field values, ambiguous parts and unrecognised words, each with its offsets.
 
-    `field` is what the text was written for, `known` what is known beside it: `2019` is a release of SQL Server where that is the product.
+    `field` is the field that the text was written for. `known` holds related facts: `2019` is a SQL Server release if that is the product.
 
     >>> understand("SQL Server 2022 CU14 on RHEL 9.4").fields["nodes.os.minor_release"]
     4
     """
-    # Imported here because a file of identifiers needs none of it, and the command must start fast.
+    # Imported lazily for fast startup: a file of identifiers needs none of it.
     from supportable.evidence.names.understanding import read_text
 
     return read_text(text, field, known or {})

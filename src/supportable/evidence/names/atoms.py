@@ -1,7 +1,7 @@
-"""A text -> the pieces by which names are compared: runs of letters, and numbers with their points.
+"""Splits text into atoms for name matching: runs of letters, and numbers including their dots.
 
-In: a text as somebody typed it. Out: `Atom`s with their places. Letter case, blanks, hyphens, accents and trade marks do not count, and a
-run of letters ends where a number begins, so that `SLES15-SP5` is `SLES 15 SP5`.
+Case, spaces, hyphens, accents and trademark signs are ignored. A run of letters ends where a number starts, so `SLES15-SP5` equals `SLES 15
+SP5`.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ import unicodedata
 
 from supportable.facts.tuples import NamedTuple
 
-# A capital after a small letter begins a word: tables are copied without the space between two cells.
+# An upper-case letter after a lower-case one starts a new word, because copied tables can lose the space between cells.
 _ATOM = re.compile(r"2[kK]\d{0,2}(?![0-9])|[0-9]+(?:\.[0-9]+)*|(?:(?![a-z][A-Z])[^\W\d_])*[^\W\d_]")
 # Trade marks, and what `SELECT @@VERSION` prints around names.
 _SILENT = re.compile(
@@ -20,12 +20,12 @@ _SILENT = re.compile(
     re.IGNORECASE,
 )
 _UMLAUTS = (("ä", "ae"), ("ö", "oe"), ("ü", "ue"), ("ß", "ss"))
-# Blanks, hyphens and what else does not count in a name of the tables.
+# Characters that are ignored in vocabulary names.
 _DROPPED = str.maketrans("", "", " \t-/()&,_'\"+")
 
 
 class Atom(NamedTuple):
-    """A run of letters in lower case, or a number; `start` and `end` are its place in the text."""
+    """A lower-case run of letters, or a number. `start` and `end` are its offsets in the text."""
 
     text: str
     start: int
@@ -70,7 +70,7 @@ def plain(text: str) -> str:
 
 
 def joined(name: str) -> str:
-    """Return a name of a table as its atoms would be, written together.
+    """Normalise a vocabulary name so that it equals its concatenated atoms.
 
     >>> joined("Microsoft Cluster Service (MSCS)")
     'microsoftclusterservicemscs'

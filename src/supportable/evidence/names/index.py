@@ -1,7 +1,6 @@
-"""The tables of names -> what is looked up while a text is read: every name, written together, with the values it stands for.
+"""The cached lookup index from normalised names to field values.
 
-In: nothing but the tables. Out: one `Index`, kept in the cache. The same name may belong to several fields
-(`Enterprise` is an edition of Windows and of SQL Server), and the text around it decides.
+A name can belong to several fields (`Enterprise` is an edition of both Windows and SQL Server). The context decides between them.
 """
 
 from __future__ import annotations
@@ -21,10 +20,11 @@ Sense = tuple[str, str]
 
 
 class Index(NamedTuple):
-    """`values` and `heads` (what stands before a release) by name; `releases` of each series by what follows; `words` that are no names,
-    by their group.
+    """The lookup tables for parsing names.
 
-    `also` is what a value says besides; `same` are the fields that have the names of another.
+    `values` maps names to values, and `heads` maps the text before a release number to its series. `releases` maps the text after a head to
+    a release. `also` holds the facts that a value implies, `words` the keyword lists by group, and `same` the fields that share another
+    field's names.
     """
 
     values: Mapping[str, tuple[Sense, ...]]
@@ -49,7 +49,7 @@ def _made() -> Index:
     also: dict[Sense, tuple[tuple[str, str], ...]] = {}
     names: dict[Sense, list[str]] = {}
     same = {name: field.like for name, field in FIELDS.items() if field.like}
-    # Of the senses of one name, those of fields with named values come before yes and no.
+    # For each name, meanings of named values come before those of Boolean fields.
     for field in sorted((field for field in FIELDS if field in table()), key=lambda field: FIELDS[field].kind == "boolean"):
         for value, named in table()[field].items():
             sense = (field, value)
@@ -77,7 +77,7 @@ def _releases(
     names: Mapping[Sense, list[str]],
     also: dict[Sense, tuple[tuple[str, str], ...]],
 ) -> dict[Sense, dict[str, str]]:
-    """Return what may stand after the head of each series; the names of its product are heads, too."""
+    """Return the releases that can follow each series' head, and add the names of the series' product as heads."""
     series = sorted((sense for sense in names if sense[1].endswith(SERIES)), key=lambda sense: -len(sense[1]))
     releases: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
     for field in dict.fromkeys(field for field, _ in series):

@@ -1,8 +1,7 @@
-"""What somebody calls a field -> its full name; and a field -> what people call it.
+"""Resolves the keys that users write (`domain role`, `stonith`, `Betriebssystem`) to field names, and fields to display labels.
 
-In: the group in which a key stands, and the key as it was typed (`domain role`, `stonith`, `Betriebssystem`). Out: the field, group or
-listing. A key that stands in the wrong group is found where only one other has it, unless its group is about something else than the
-cluster itself: the domain of a witness is not that of the nodes.
+A key in the wrong group is accepted if it is unambiguous, unless that group describes something other than the cluster: the domain of a
+witness is not the domain of the nodes.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ _OF_OTHER_THINGS = ("cluster.witness.", "directory.", "replication.", "contracts
 
 @per_catalogue
 def _groups() -> dict[str, tuple[str, ...]]:
-    """Return what each group of fields is called: its label, then other keys."""
+    """Return the names of each field group: its label, followed by alternative keys."""
     return {name: tuple(line.split("; ")) for _, name, line in lines("names/groups.yaml")}
 
 
@@ -35,7 +34,7 @@ def _meant() -> dict[str, list[str]]:
 
 
 def field_called(prefix: str, key: str) -> str | None:
-    """Return the field, group or listing that a key below `prefix` means, `None` if nobody calls one so.
+    """Return the field, group or listing for a key under `prefix`, or `None` if the key is unknown.
 
     >>> field_called("nodes.", "Domain Role"), field_called("cluster.", "stonith"), field_called("cluster.", "servise")
     ('nodes.domain_role', 'cluster.fencing_enabled', None)
@@ -45,7 +44,7 @@ def field_called(prefix: str, key: str) -> str | None:
 
 
 def misplaced(prefix: str, key: str) -> str | None:
-    """Return the right key for one that means a fact about something else than its group; `None` for any other key.
+    """Return the correct key for one that belongs to a different subject than its group, or `None` for any other key.
 
     >>> misplaced("cluster.witness.", "domain"), misplaced("cluster.witness.", "virtual"), misplaced("cluster.", "virtual")
     ('cluster.witness.in_domain', 'nodes.virtual', None)
@@ -57,7 +56,7 @@ def misplaced(prefix: str, key: str) -> str | None:
 
 
 def _is_elsewhere(name: str, prefix: str) -> bool:
-    # The quorum model is the same fact beside the witness as above it.
+    # The quorum model is the same fact whether it is written under the witness or under the cluster.
     return name != "cluster.quorum" and any(prefix.startswith(group) and not name.startswith(group) for group in _OF_OTHER_THINGS)
 
 
@@ -78,7 +77,7 @@ def _called(prefix: str, key: str) -> str | None:
 
 
 def field_meant(prefix: str, key: str) -> str | None:
-    """Return the field that a mistyped key below `prefix` is nearly called.
+    """Return the field whose alias is closest to a misspelt key under `prefix`.
 
     >>> field_meant("cluster.", "stonit"), field_meant("cluster.", "colour")
     ('cluster.fencing_enabled', None)
@@ -89,7 +88,7 @@ def field_meant(prefix: str, key: str) -> str | None:
 
 
 def label(field: str) -> str:
-    """Return what a field is called on the screen.
+    """Return the display label of a field.
 
     >>> label("cluster.fencing_enabled"), label("nodes.corosync_version")
     ('fencing', 'corosync version')

@@ -1,7 +1,6 @@
-"""Words that no table knows -> the same text with one typing mistake a word mended.
+"""Corrects typos in unrecognised words.
 
-In: the atoms of a text and the places that were not understood. Out: what was read instead, with new atoms. Only long words are mended, by
-one letter too many, missing, wrong or swapped, and only where a single word of the tables is that near.
+Only long words are corrected, by one inserted, deleted, replaced or swapped letter, and only if exactly one known word matches.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ from supportable.evidence.names.table import list_text, table
 from supportable.facts.vocabulary import per_catalogue
 
 _LONGEST = 40
-"""No known word is longer, and the slips of a word take time with the square of its length."""
+"""No known word is longer, and generating a word's variants takes quadratic time."""
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 _LONG, _SWAPPED_ONLY = 5, 4
 
@@ -23,7 +22,7 @@ _LONG, _SWAPPED_ONLY = 5, 4
 def mended(
     found: Sequence[Atom], left: Sequence[tuple[int, int]], names: Index
 ) -> Iterator[tuple[tuple[tuple[str, str], ...], Sequence[Atom]]]:
-    """Yield the text with its unknown words mended, if any can be."""
+    """Yield the corrections and the corrected atoms, if any unrecognised word can be corrected."""
     changed: list[tuple[str, str]] = []
     atoms = list(found)
     for number, atom in enumerate(found):
@@ -38,7 +37,7 @@ def mended(
 
 
 def _nearest(text: str, names: Index) -> str | None:
-    """Return the only known word that is one mistake away."""
+    """Return the known word that is one typo away, if there is exactly one."""
     if not _SWAPPED_ONLY <= len(text) <= _LONGEST or text in _vocabulary():
         return None
     near = {slip for slip in slips_of(text) if slip in _vocabulary() or slip in names.heads or slip in names.values}
@@ -46,7 +45,7 @@ def _nearest(text: str, names: Index) -> str | None:
 
 
 def slips_of(text: str) -> Iterator[str]:
-    """Yield what is one typing mistake away from a word in small letters."""
+    """Yield all strings that are one typo away from a lower-case word."""
     for at in range(len(text)):
         head, tail = text[:at], text[at:]
         if len(tail) > 1 and tail[0] != tail[1]:
@@ -61,7 +60,7 @@ def slips_of(text: str) -> Iterator[str]:
 
 @per_catalogue
 def _vocabulary() -> frozenset[str]:
-    """Every word of the tables that is long enough to be mistyped."""
+    """Return all known words that are long enough for typo correction."""
     names = (" ".join((name.field, name.value, *name.spellings)) for own in table().values() for name in own.values())
     text = " ".join(map(plain, (*names, list_text("names/words.yaml"))))
     return frozenset(word for word in re.findall(r"[a-z]+", text) if len(word) >= _SWAPPED_ONLY)

@@ -1,7 +1,4 @@
-"""A text that says nothing but the value of one field -> that value: yes, a number, a date, or a name of its own.
-
-In: the text, the field, and the index of names. Out: the value and what the name says besides, `None` where the text is more than that.
-"""
+"""Parses text that consists of exactly one value of a given field: yes or no, a number, a date, or one of its names."""
 
 from __future__ import annotations
 
@@ -16,14 +13,14 @@ from supportable.facts.fields import FIELDS, Field
 from supportable.facts.patterns import lazy_pattern
 
 Own = tuple[Value | _Absent, Mapping[str, Value | _Absent]]
-# `31.12.2026` is a day first wherever it is written; `12/11/2026` is not one day.
+# `31.12.2026` always has the day first, whereas `12/11/2026` is ambiguous.
 _DAY_FIRST = lazy_pattern(r"([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})")
 _UPDATE = lazy_pattern(r"([0-9.]+) ?(?:U|Update) ?([0-9]+)", re.IGNORECASE)
 _WITH_UNIT = {"_ms": "ms", "_percent": "%"}
 
 
 def own_value(text: str, field: Field, names: Index) -> Own | None:
-    """Return what a text says of its field."""
+    """Return the field's value and the facts that it implies, or `None` if the text is not a single value."""
     written = text.strip()
     together = joined(written)
     if field.kind == "boolean":
@@ -61,5 +58,5 @@ def _own_name(together: str, field: Field, names: Index) -> Own | None:
 
 
 def table_value(field: str, text: str) -> Value | _Absent:
-    """The value that a table writes; `none` is "known not to be there"."""
+    """Parse a value from a vocabulary table. `none` means absent."""
     return FIELDS[field].parse(text)

@@ -1,7 +1,6 @@
-"""Atoms of a text -> pieces: a name, a release, a numbered update, a word that says nothing, or something unknown.
+"""Groups the atoms of a text into pieces: names, releases, numbered updates, filler words and unknown words.
 
-In: atoms, and the index of names. Out: `Piece`s in their order, each with the meanings it may have. What one would get wrong: the longest
-name wins (`Windows Server Failover Cluster` names no Windows Server), and a release needs its product before it.
+The longest name wins, so `Windows Server Failover Cluster` does not mention Windows Server. A release is recognised only after its product.
 """
 
 from __future__ import annotations
@@ -21,9 +20,9 @@ SPEAKING = frozenset({
     "workload.product", "workload.release", "workload.topology", "cluster.service", "nodes.os.release", "nodes.hypervisor", "nodes.cloud",
     "nodes.domain_role", "nodes.virtual", "cluster.fencing_enabled", "cluster.quorum",
 })  # fmt: skip
-"""Fields whose names stand for themselves anywhere in a text."""
+"""Fields whose value names are recognised anywhere in a text."""
 ATTACHED = frozenset({"workload.edition", "nodes.os.edition", "nodes.os.architecture"})
-"""Fields whose names belong to the product or system beside them."""
+"""Fields whose value names apply to the adjacent product or operating system."""
 VERSIONS = {"nodes.hypervisor": "nodes.hypervisor_version", "cluster.service": "cluster.version", "workload.product": "workload.version"}
 _LONGEST = 14
 _COUNTED = frozenset({
@@ -31,22 +30,22 @@ _COUNTED = frozenset({
     "cpu", "cpus", "gb", "tb", "ms", "sites", "copies", "databases", "replicas", "disks", "stueck", "bit",
 })  # fmt: skip
 _ELECTRIC = ("fenc", "switch", "suppl", "outage", "fail", "loss", "off", "down", "cycl", "manag", "based", "cut", "plan", "sav")
-"""Before these `power` is not IBM's."""
+"""Before these prefixes, `power` does not mean IBM Power."""
 _BETWEEN = frozenset({"and", "or", "und", "oder", "to", "bis", "resp", "bzw"})
 
 
 class Meaning(NamedTuple):
-    """Fields that a piece names, and those that follow from the name."""
+    """The field values that a piece states, and those that it implies."""
 
     fields: Mapping[str, Value | _Absent]
     implied: Mapping[str, Value | _Absent] = {}
 
 
 class Piece(NamedTuple):
-    """Atoms from `first` up to `last`. `kind` is name, release, head, numbered, build, linux, after, before, elsewhere,
-    silent or unknown.
+    """The atoms from `first` up to, but excluding, `last`, with their possible meanings.
 
-    `about` is the series or the kind of number that the piece is of.
+    `kind` is name, release, head, numbered, build, linux, after, before, elsewhere, silent or unknown. `about` is the release series or the
+    kind of number.
     """
 
     kind: str
@@ -58,9 +57,9 @@ class Piece(NamedTuple):
 
 
 class Cutter:
-    """Cuts one text into pieces; `field` is what the text was written for, `series` what a bare release belongs to.
+    """Splits a text into pieces. `field` is the field it was written for, and `series` the series of a release without a product.
 
-    In `prose` each release of a list is a piece of its own.
+    With `prose`, each release in a list is a separate piece.
     """
 
     def __init__(self, atoms: Sequence[Atom], index: Index, field: str | None, series: tuple[Sense, ...], *, prose: bool = False) -> None:
@@ -116,16 +115,16 @@ class Cutter:
         if best.kind != "release" and self._is_pronoun(at):
             return Piece("silent", at, at + 1)
         if best.kind == "head" and best.last > at + 1 and self._word(at) is not None and self._piece(at + 1).last > best.last:
-            # `Microsoft Windows 2000`: the maker stands before the name.
+            # `Microsoft Windows 2000`: the vendor precedes the name.
             return Piece("silent", at, at + 1)
         return best
 
     def _is_pronoun(self, at: int) -> bool:
-        """Whether a sentence says `my SQL Server` here, which is no MySQL."""
+        """Whether `my` is a pronoun here, as in `my SQL Server`, which is not MySQL."""
         return self.field is None and self.atoms[at].text == "my" and self._text(at, at + 2) == "mysql" and self._whole_word(at) == at + 1
 
     def _whole_word(self, at: int) -> int:
-        """Where the word ends of which nothing is known: `PostgreSQL` is no SQL."""
+        """Return the end of an unknown word, so that its tail is not matched: `PostgreSQL` is not SQL."""
         last = at + 1
         while last < len(self.atoms) and self.atoms[last].start == self.atoms[last - 1].end and not self.atoms[last].number:
             last += 1
@@ -139,7 +138,7 @@ class Cutter:
         return range(min(at + longest, len(self.atoms)), at, -1)
 
     def _heads(self, at: int) -> list[tuple[int, tuple[Sense, ...]]]:
-        """The heads that begin here, longest first; a single letter is one only where the number follows at once."""
+        """Return the heads that start here, longest first. A single letter is a head only if the number follows immediately."""
         found = []
         for last in self._ends(at):
             senses = self.index.heads.get(self._text(at, last))
@@ -157,7 +156,7 @@ class Cutter:
         return None
 
     def _bare_release(self, at: int) -> Piece | None:
-        """A release whose product stands further before it: `SQL Server Enterprise 2019`."""
+        """Match a release whose product appeared earlier: `SQL Server Enterprise 2019`."""
         for sense in self.series:
             found = self._release_of(sense, at, at)
             if found is not None:
@@ -179,7 +178,7 @@ class Cutter:
         return Piece(kind="release", first=first, last=last, meanings=tuple(meanings), about=(sense,)) if meanings else None
 
     def _connected(self, last: int) -> int:
-        """Where a further release may begin: after `/`, `,`, `-` or a word such as `and`; `last` itself if nothing connects."""
+        """Return where another release can start, after `/`, `,`, `-` or a word such as `and`; `last` if there is no connector."""
         if last >= len(self.atoms):
             return last
         at = last + 1 if self.atoms[last].text in _BETWEEN and last + 1 < len(self.atoms) else last
@@ -206,18 +205,18 @@ class Cutter:
         return None
 
     def _whole(self, sense: Sense, at: int) -> dict[str, Value | _Absent]:
-        """The whole number of a release, where a field holds it: `PostgreSQL 14.5`."""
+        """Return the full version number, if a field stores it: `PostgreSQL 14.5`."""
         number = self.atoms[at].text
         return {name: number for name, what in self.index.also.get(sense, ()) if what == SERIES * 2 and number[0].isdigit()}
 
     def _is_count(self, at: int, *, is_named: bool) -> bool:
-        """Whether a number counts. In prose, `RHEL 8 nodes` and `2022 nodes` have a release, and `RHEL 8-node cluster` has none."""
+        """Whether a number is a quantity. In prose, `RHEL 8 nodes` and `2022 nodes` have a release, but `RHEL 8-node cluster` does not."""
         number = self.atoms[at].text
         is_release = self.prose and (len(number) > 3 or "." in number or (is_named and self._text(at + 1, at + 3) != "nodecluster"))
         return self._counts(at + 1) and not is_release
 
     def _counts(self, at: int) -> bool:
-        """Whether the number before this counts something: `8 nodes`."""
+        """Whether this atom makes the preceding number a quantity: `8 nodes`."""
         if at >= len(self.atoms) or self.atoms[at].text not in _COUNTED:
             return False
         # In `vSphere 8, Server 2022` the word begins the next name.
@@ -252,11 +251,11 @@ class Cutter:
             return self._year_of_host(at)
         if value in ("mscs", "exchange-server", "hyper-v", "sql-server", "other") or (value == "pacemaker" and text != "pacemaker"):
             return {}, at
-        # In a sentence a number that is no known release stays not understood; as a mere version it would pass for any release.
+        # In a sentence, a number that is not a known release stays unrecognised. Treated as a version, it would match any release.
         if self.field is None and field == "workload.product":
             return {}, at
         number, last = self.atoms[at].text, at + 1
-        # `Pacemaker 36 big nodes` counts.
+        # In `Pacemaker 36 big nodes`, the number is a quantity.
         if "." not in number and int(number) >= (10 if value == "pacemaker" else 1000):
             return {}, at
         update = self.index.words["numbered"].get(self._text(last, last + 1)) == "update"
@@ -265,7 +264,7 @@ class Cutter:
         return {VERSIONS[field]: number}, last
 
     def _year_of_host(self, at: int) -> tuple[dict[str, Value | _Absent], int]:
-        """`Hyper-V 2016`, written as the hypervisor; in a sentence the year may be that of the nodes."""
+        """Match the year in `Hyper-V 2016`. Used only for the hypervisor field, because in a sentence it may refer to the nodes."""
         year = self.atoms[at].text
         if f"windows-server-{year}" not in FIELDS["nodes.os.release"].values:
             return {}, at
@@ -285,7 +284,7 @@ class Cutter:
         return None
 
     def _build(self, at: int) -> Piece | None:
-        """A version number that stands beside a release."""
+        """Match a version number next to a release."""
         return Piece("build", at, at + 1) if "." in self.atoms[at].text else None
 
     def _word(self, at: int) -> Piece | None:
@@ -303,7 +302,7 @@ class Cutter:
         return None
 
     def _head(self, at: int) -> Piece | None:
-        """A system without its release, where the name is long enough to mean nothing else."""
+        """Match an operating system without a release, if the name is long enough to be unambiguous."""
         for last, series in self._heads(at):
             if (
                 series[0][0] == "nodes.os.release"

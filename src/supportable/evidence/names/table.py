@@ -1,7 +1,7 @@
-"""What each value of a field is called, from the packs' vocabularies; and the word lists that ship.
+"""Provides the names of field values from the pack vocabularies, and reads the bundled word lists.
 
-Word lists are YAML of the plainest kind and are read line by line, because a YAML parser would take a good part of the time of a run. A
-test compares both readings.
+The word lists are simple YAML and are read line by line, because a YAML parser would add noticeably to the run time. A test compares the
+result with a real parser's.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ PACKAGE = Path(__file__).parents[2]
 
 
 class Names(NamedTuple):
-    """What one value is called: the short name that people read, and the full one."""
+    """The short and full display names of a value."""
 
     short: str
     full: str
@@ -36,8 +36,8 @@ def lines(file: str) -> Iterator[tuple[str, str, str]]:
 
 
 def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
-    """Yield the same, and the value once more with its names written together: made of the whole file at once, which is much quicker."""
-    # Imported here because names that are only printed are compared with nothing, and the command must start fast.
+    """Like `lines`, but also yield the normalised value. The whole file is normalised at once, which is much faster."""
+    # Imported lazily for fast startup: names that are only printed are compared with nothing.
     from supportable.evidence.names.atoms import joined
 
     text = list_text(file)
@@ -82,7 +82,7 @@ def names_in(field: str) -> Mapping[str, Name]:
 
 @lru_cache(maxsize=1024)
 def names_of(field: str, value: str) -> Names:
-    """Return what a value is called: its own names, those of its series, or the identifier without hyphens.
+    """Return a value's names: its own, those built from its series, or else its identifier without hyphens.
 
     >>> names_of("nodes.os.release", "rhel-9").full
     'Red Hat Enterprise Linux 9'

@@ -1,7 +1,4 @@
-"""Fields that a text names -> the sentence that shows what was understood.
-
-In: fields with their values. Out: `Red Hat Enterprise Linux 9, minor release 4`; for several meanings, all of them.
-"""
+"""Describes parsed field values to the user, for example as `Red Hat Enterprise Linux 9, minor release 4`."""
 
 from __future__ import annotations
 
@@ -19,12 +16,12 @@ _RELEASES = {"workload.product": "workload.release"}
 
 
 def told(fields: Mapping[str, Value | _Absent]) -> str:
-    """Return what these fields say, in full names.
+    """Describe field values using their full names.
 
     >>> told({"nodes.os.release": "rhel-9", "nodes.os.minor_release": 4})
     'Red Hat Enterprise Linux 9, minor release 4'
     """
-    # A release names its product, a hypervisor a virtual machine.
+    # A release implies its product, and a hypervisor implies a virtual machine, so those are omitted.
     silent = {field for field, better in _RELEASES.items() if better in fields} | (
         {"nodes.virtual"} if "nodes.hypervisor" in fields else set()
     )
@@ -38,7 +35,7 @@ def told(fields: Mapping[str, Value | _Absent]) -> str:
 
 
 def told_choices(meanings: Sequence[Mapping[str, Value | _Absent]]) -> str:
-    """Return what a text may mean: few meanings one by one, of many the first and the last."""
+    """Describe alternative meanings: all of them if there are few, otherwise the first and the last."""
     texts = list(dict.fromkeys(told(meaning) for meaning in meanings))
     if len(texts) > _FEW:
         return f"one of {texts[0]} to {texts[-1]}"
@@ -46,7 +43,7 @@ def told_choices(meanings: Sequence[Mapping[str, Value | _Absent]]) -> str:
 
 
 def says_more(words: Words) -> bool:
-    """Tell whether showing what words were taken for tells more than the words: `Pacemaker` is Pacemaker."""
+    """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
     names = [joined(names_of(field, value).short) for field, value in words.fields if isinstance(value, str)]
     names += [joined(label(field)) for field, value in words.fields if value is True]
     typed = joined(words.words).replace("edition", "")

@@ -1,7 +1,6 @@
-"""A text as somebody typed it -> every field that it names, what it leaves open, and what was not understood.
+"""Parses free text into field values, ambiguous parts and unrecognised words.
 
-In: a text, the field it was written for, and facts known beside it. Out: `Understood`, with the places of all words. What one would get
-wrong: nothing is guessed. `2016 or later` names no release, two releases are a question, and a word that no table knows is left as it is.
+Nothing is guessed: `2016 or later` gives no release, two releases give a question, and unknown words are reported as they are.
 """
 
 from __future__ import annotations
@@ -18,13 +17,13 @@ from supportable.facts.tuples import NamedTuple
 
 _WITHOUT_ENTERPRISE = "windows-server-2012"
 _ROLES_OF_WINDOWS = ("file-server", "hyper-v", "print-server", "dhcp-server")
-"""An edition or a processor behind one of these is that of the system."""
+"""An edition or architecture that follows one of these roles belongs to the operating system."""
 _FIRST_LOOK = "first"
 _WITH_PACKS = ("2000", "2003", "2007", "2010")
 
 
 class Said(NamedTuple):
-    """What one part of a text says: its place, the fields that it names, and those that follow from the names."""
+    """A recognised part of a text: its offsets, the field values it states, and those it implies."""
 
     start: int
     end: int
@@ -33,7 +32,7 @@ class Said(NamedTuple):
 
 
 class Question(NamedTuple):
-    """A part of a text that may mean several things."""
+    """An ambiguous part of a text."""
 
     start: int
     end: int
@@ -41,7 +40,7 @@ class Question(NamedTuple):
 
 
 class Understood(NamedTuple):
-    """What a text says, what it asks back, and the places of what was not understood; `mended` are typing mistakes and what was read."""
+    """The recognised, ambiguous and unrecognised (`left`) parts of a text. `mended` pairs each typo with its correction."""
 
     text: str
     said: tuple[Said, ...] = ()
@@ -51,7 +50,7 @@ class Understood(NamedTuple):
 
     @property
     def fields(self) -> dict[str, Value | _Absent]:
-        """Every field that the text names; what follows from a name gives way to what another name says."""
+        """All field values in the text. Stated values take precedence over implied ones."""
         found: dict[str, Value | _Absent] = {}
         for mention in self.said:
             found.update(mention.fields)
@@ -62,12 +61,12 @@ class Understood(NamedTuple):
 
     @property
     def not_understood(self) -> tuple[str, ...]:
-        """The words that were not understood."""
+        """The unrecognised words."""
         return tuple(self.text[start:end] for start, end in self.left)
 
 
 def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent], *, typos: bool = True, prose: str = "") -> Understood:
-    """Return what a text says; see `understand`. Without `typos` no mistyped name is tried, which halves the time for prose."""
+    """Parse a text; see `understand`. Disabling `typos` halves the time for prose."""
     names = index()
     base = names.same.get(field, field) if field else None
     if field and base and joined(text) not in {release for sense in _series_of(names, field, known) for release in names.releases[sense]}:
@@ -91,15 +90,15 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent]
 
 
 def mentions_in(text: str, *, final: bool = False) -> Understood:
-    """Return each name in a sentence by itself, even where two contradict each other.
+    """Return each name in a sentence separately, even if two conflict.
 
-    Only the `final` reading tries mistyped names, and leaves out a name that words such as `older than` leave open.
+    Only the `final` pass corrects typos and drops names that are qualified by words such as `older than`.
     """
     return read_text(text, None, {}, typos=final, prose="final" if final else _FIRST_LOOK)
 
 
 def _moved(result: Understood, base: str, field: str) -> Understood:
-    """Return the same said of another field that has the same names; what else the text says is of another machine."""
+    """Transfer the result to another field with the same names. Other values are dropped, because they describe another machine."""
     mentions = tuple(
         mention._replace(fields={field: mention.fields[base]}, implied={}) for mention in result.said if base in mention.fields
     )
@@ -133,14 +132,14 @@ def _read(
 
 
 def _series_of(names: Index, field: str | None, known: Mapping[str, Value | _Absent]) -> tuple[Sense, ...]:
-    """The series that a bare release belongs to: that of the product which is known beside it."""
+    """Return the series for a release without a product, based on the known product."""
     if field != "workload.release":
         return ()
     return tuple(sense for sense in names.releases if any(known.get(name) == value for name, value in names.also.get(sense, ())))
 
 
 def _without_open(pieces: list[Piece]) -> list[Piece]:
-    """Take back what words such as `or later` leave open; what they speak of is not understood."""
+    """Mark pieces that are qualified by words such as `or later` as unrecognised."""
     found: list[Piece] = []
     opened = False
     for piece in pieces:
@@ -164,7 +163,7 @@ def _without_open(pieces: list[Piece]) -> list[Piece]:
 
 
 def _subjects(pieces: Sequence[Piece], field: str | None) -> list[str]:
-    """For each piece the group of fields that its neighbours are about: what stands before it, else what follows."""
+    """Return each piece's field group, taken from the preceding pieces or else from the following ones."""
     own = [_group(piece) for piece in pieces]
     outer = field.rpartition(".")[0] if field else ""
     subjects, last = [], ""
@@ -203,7 +202,7 @@ def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[Said], fo
         elif subject == "workload" and _last(said, "workload.product") in _ROLES_OF_WINDOWS:
             subject = "nodes.os"
         near = tuple(meaning for meaning in piece.meanings if next(iter(meaning.fields)).rpartition(".")[0] == subject)
-        # `SQL Server (64-bit)` says nothing of a system.
+        # `SQL Server (64-bit)` does not describe the operating system.
         return near or (piece.meanings if subject not in ("workload", "nodes.os") else ())
     return piece.meanings
 
@@ -237,7 +236,7 @@ def _last(said: Sequence[Said], field: str) -> str:
 
 
 def _cluster_of_linux(said: Sequence[Said]) -> tuple[Meaning, ...]:
-    """`RHEL 9 HA`: the cluster software that the named Linux brings; RHEL 6 and before had another one, too."""
+    """Resolve `RHEL 9 HA` to the distribution's cluster software. RHEL 6 and earlier had two candidates."""
     release = _last(said, "nodes.os.release")
     if not release.startswith(("rhel-", "sles-")):
         return ()
@@ -246,7 +245,7 @@ def _cluster_of_linux(said: Sequence[Said]) -> tuple[Meaning, ...]:
 
 
 def _build(number: str, subject: str, said: Sequence[Said]) -> tuple[Meaning, ...]:
-    """A version number beside a release is that of the product or system; `10.0` beside Windows says nothing more."""
+    """Assign a version number to the adjacent product or operating system. `10.0` next to Windows adds nothing."""
     system, product = _last(said, "nodes.os.release"), _last(said, "workload.release")
     if subject == "nodes.os" and system.startswith("windows"):
         return (Meaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
@@ -256,7 +255,7 @@ def _build(number: str, subject: str, said: Sequence[Said]) -> tuple[Meaning, ..
 
 
 def _agreeing(said: Iterable[Said]) -> tuple[list[Said], tuple[Question, ...]]:
-    """Return what is said without the fields of which two values are said, and a question for each of these."""
+    """Remove the fields that have conflicting values, and return a question for each."""
     kept = list(said)
     questions = []
     for field in dict.fromkeys(name for mention in kept for name in mention.fields):
@@ -269,7 +268,7 @@ def _agreeing(said: Iterable[Said]) -> tuple[list[Said], tuple[Question, ...]]:
 
 
 def _runs(text: str, left: Iterable[tuple[int, int]]) -> tuple[tuple[int, int], ...]:
-    """Join neighbours: `Contoso Mail Suite` is one thing that was not understood."""
+    """Merge adjacent unrecognised words, so that `Contoso Mail Suite` is reported once."""
     found: list[tuple[int, int]] = []
     for start, end in left:
         if found and not text[found[-1][1] : start].strip(" -./"):

@@ -1,8 +1,8 @@
-"""Evidence in: bytes -> observations. One format, one file; a file is recognised by its content, its name helps where content cannot.
+"""The readers, which turn the bytes of a file into observations. Each format has its own module.
 
-`READERS` names every module with a `READER`, in the order in which they are asked, each with words of which one must stand in the
-beginning (or the name) of any file of that format. Only modules whose words are there are imported and asked, so that a format
-costs nothing where it does not occur.
+Formats are recognised by content, and by file name only if the content is ambiguous. `READERS` lists the modules in the order in which they
+are tried, each with keywords. A module is imported only if one of its keywords occurs in the start or the name of a file, so unused formats
+cost nothing.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from supportable.evidence.readers.reader import Evidence
 
 ANY_FILE: tuple[bytes, ...] = (b"",)
 
-# Parts of the properties by which `powershell_kinds` knows an object.
+# Fragments of the property names by which `powershell_kinds` identifies objects.
 _PROPERTIES = tuple(
     b"AdminDisplayVersion DatabaseAvailabilityGroup DatacenterActivationMode Witness Servers CopyQueue ContentIndexState ActiveDatabaseCopy"
     b" FileVersion Build Manufacturer SecurityServicesRunning ForestMode OsName WindowsProductName CsDomainRole OSArchitecture"
@@ -140,7 +140,7 @@ READERS: dict[str, tuple[bytes, ...]] = {
     "machine_value": ANY_FILE,
     "command_value": ANY_FILE,
 }
-"""The modules that each hold a `READER` -> words of which one stands in every file that it recognises."""
+"""The modules that define a `READER`, each with keywords of which at least one occurs in every file that it recognises."""
 
 _WORDS = [(word.decode("latin-1"), module) for module, words in READERS.items() for word in words]
 
@@ -151,13 +151,13 @@ def open_reader(module: str) -> ModuleType:
 
 
 def likely_readers(evidence: Evidence) -> Iterator[str]:
-    """Yield the modules that may know this file, in the order in which they are asked; none is imported.
+    """Yield the names of the modules that may recognise this file, in order, without importing them.
 
     >>> [one for one in likely_readers(Evidence("a.xml", b"<cib/>")) if READERS[one] != ANY_FILE]
     ['pacemaker_cib']
     """
-    # UTF-16, as PowerShell writes it, has a zero byte beside each letter of these words.
+    # Drop NUL bytes so that the keywords also match PowerShell's UTF-16 output.
     head = evidence.name.rpartition("/")[2].encode("utf-8", "replace") + b"\n" + evidence.head.replace(b"\0", b"")
-    # As text and in one comprehension this is three times as fast, which counts in an archive of 20,000 files.
+    # Searching a `str` in one comprehension is three times as fast, which matters for an archive of 20,000 files.
     text = head.decode("latin-1")
     yield from dict.fromkeys([module for word, module in _WORDS if word in text])

@@ -1,9 +1,8 @@
-"""Facts that Ansible gathered (`ansible -m setup`) -> observations about one machine.
+"""Reads one host's Ansible facts (`ansible -m setup`): name, operating system, architecture, hypervisor or hardware, and domain.
 
-In: JSON of one host, with or without the line `host | SUCCESS =>` before it, a file of a cache, or what a template made of
-`ansible_facts`, where the names have no prefix. The real sample is a Windows
-host of ansible-cmdb; the names of the other facts are those of Ansible's own `setup` modules. Out: name, operating system,
-architecture, hypervisor or hardware, domain. What `setup` says of a host of virtual machines is about the host, not a guest.
+It accepts JSON with or without the `host | SUCCESS =>` prefix, fact cache files, and `ansible_facts` rendered by a template, whose names
+have no prefix. The real sample is a Windows host from ansible-cmdb; other fact names come from Ansible's `setup` modules. Virtualization
+facts are used only for guests, not for hosts.
 """
 
 from __future__ import annotations
@@ -26,19 +25,19 @@ from supportable.files.yaml_nodes import Node, Scalar, Table
 
 _PREFIX = re.compile(rb"\A\s{0,80}[^\n{}\"]{1,300}(?:\|[^\n{}\"]{1,40})=>[ \t]*(?=\{)")
 _FACT = re.compile(rb'"ansible_(?:os_family|distribution|hostname|system|system_vendor|architecture|facts|os_name)"\s{0,4}:')
-# `{{ ansible_facts | to_nice_json }}` has the names without their prefix; another program may have one of them, but not two.
+# `{{ ansible_facts | to_nice_json }}` drops the prefix. Other programs may use one of these names, so two are required.
 _BARE = re.compile(
     rb'"(all_ipv[46]_addresses|os_family|distribution_version|distribution_major_version|virtualization_role|gather_subset)"\s{0,4}:'
 )
 _TEXT_FACT = re.compile(r'"(ansible_\w{1,60})": "([^"\\\n]{0,300})"')
 _BUILD = re.compile(r"([0-9]{1,2}\.[0-9]{1,2}\.[0-9]{3,6})(?:\.[0-9]{1,8})?")
-# Ansible's names of distributions -> ID of os-release (lib/ansible/module_utils/facts/system/distribution.py).
+# The hint for a damaged file.
 _AGAIN = "run `ansible HOST -m setup --tree DIRECTORY` and use the host's file"
 _INSTALLATIONS = {"Server": False, "Server Core": True}
 
 
 def recognises(evidence: Evidence) -> bool:
-    """JSON with a fact of Ansible near its beginning, or lines out of it."""
+    """Match JSON, or an excerpt of it, with an Ansible fact near the start."""
     head = plain(evidence.head)
     if not opens_object(head) and _PREFIX.match(head) is None:
         return head.lstrip().startswith(b'"') and _FACT.search(head) is not None
@@ -46,7 +45,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
-    """Yield what the facts say; raise `UnreadableEvidence` when it is not JSON."""
+    """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
     document = evidence._replace(data=_PREFIX.sub(b"", plain(evidence.data)))
     try:
         tree = read_json(document, _AGAIN)
@@ -59,7 +58,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
 
 
 def _left_of(cut: Evidence) -> Table:
-    """Return the facts that stand whole in a text that is no whole document; none where they may be of several hosts."""
+    """Recover the intact facts from truncated JSON. Return none if they may come from several hosts."""
     pairs: list[tuple[Scalar, Node]] = [
         (Scalar(name, Place(cut.name, number)), Scalar(text, Place(cut.name, number), quoted=True))
         for number, line in enumerate(cut.data.decode("utf-8", "replace").split("\n"), 1)

@@ -1,7 +1,6 @@
-"""PowerShell exports (Export-Clixml) -> observations about Exchange, Windows and the cluster service.
+"""Reads PowerShell exports (`Export-Clixml`) from Windows, Exchange, the cluster cmdlets and the Exchange Health Checker.
 
-In: what the cmdlets or the Exchange Health Checker wrote. Objects are known by their type names; an export made through
-`Select-Object` has lost them and is known by its properties.
+Objects are identified by their type names, or by their properties if `Select-Object` has removed the types.
 """
 
 from __future__ import annotations
@@ -20,17 +19,17 @@ from supportable.facts.fact import THIS_MACHINE, Observation
 _SELECTED = ("System.Management.Automation.PSCustomObject", "System.Management.Automation.PSObject")
 # HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion, InstallationType, exported as a bare string.
 _INSTALLATION_TYPES = {"Server": False, "Server Core": True}
-# ProductName of the same key; from 2008 R2 on, because 2003 and 2003 R2 have one name there.
+# ProductName in the same key. Only 2008 R2 and later, because 2003 and 2003 R2 have the same name there.
 _PRODUCT_NAME = re.compile(r"Windows Server 20(?:08 R2|12|12 R2|16|19|22|25) (?:Standard|Enterprise|Datacenter)")
 
 
 def recognises(evidence: Evidence) -> bool:
-    """An XML document whose root is `Objs`."""
+    """Match an XML document whose root is `Objs`."""
     return root_tag(evidence.head) == "Objs"
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what one export says; raise `UnreadableEvidence` when it is damaged."""
+    """Yield the facts from one export; raise `UnreadableEvidence` when it is damaged."""
     top = read_clixml(evidence)
     if len(top) == 1 and top[0].is_string:
         yield from _registry_value(top[0])
@@ -39,7 +38,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _members(top: Iterable[Thing]) -> Iterator[Thing]:
-    """Yield the exported objects once each; a list that was exported as one object stands for its members."""
+    """Yield each exported object once, flattening lists that were exported as one object."""
     seen: set[int] = set()
     waiting = list(reversed(list(top)))
     while waiting:
@@ -55,7 +54,7 @@ def _members(top: Iterable[Thing]) -> Iterator[Thing]:
 
 
 def _kind(thing: Thing) -> str | None:
-    """Return what an object is; one of a type that is not known is nothing, whatever its properties are called."""
+    """Return an object's kind. An object of an unknown type has none, regardless of its properties."""
     types = thing.types
     kind = next(filter(None, map(kind_of_type, types)), None)
     if kind is None and (not types or any(name in _SELECTED for name in types)):
@@ -64,7 +63,7 @@ def _kind(thing: Thing) -> str | None:
 
 
 def _registry_value(value: Thing) -> Iterator[Observation]:
-    """Yield what a bare string says that is, as a whole, a value by which Windows names itself."""
+    """Yield the facts from an exported string that exactly matches a Windows registry value."""
     text = value.text or ""
     if text in _INSTALLATION_TYPES:
         yield observed("nodes.os.server_core", _INSTALLATION_TYPES[text], value, "registry value InstallationType", THIS_MACHINE)

@@ -1,8 +1,7 @@
-"""Exchange's own objects in a PowerShell export -> observations about the workload.
+"""Extracts facts from `Get-ExchangeServer`, `Get-MailboxServer`, `Get-DatabaseAvailabilityGroup` and the `ExSetup.exe` version.
 
-In: objects of `Get-ExchangeServer`, `Get-MailboxServer`, `Get-DatabaseAvailabilityGroup` and the version of `ExSetup.exe`. The
-directory's version (AdminDisplayVersion) names the cumulative update only; the build with security updates is the file version. A
-DatabaseAvailabilityGroup that is `Nil` says that the server is in none; a missing one says nothing.
+AdminDisplayVersion identifies only the cumulative update; the file version also reflects security updates. A `Nil`
+DatabaseAvailabilityGroup means that the server is in no group, whereas a missing property means unknown.
 """
 
 from __future__ import annotations
@@ -29,9 +28,9 @@ _ACTIVATION_MODES = {"Off": False, "DagOnly": True}
 
 
 def exchange_server(server: Thing, command: str, machine: str | None) -> Iterator[Observation]:
-    """Yield what one `Get-ExchangeServer` object says; `machine` is `None` where it is not known to be a node of the cluster.
+    """Yield the facts of a `Get-ExchangeServer` object. `machine` is `None` unless the server is known to be a cluster node.
 
-    Its Domain is only the end of its DNS name: an Edge server in no domain has one too. So it is not read.
+    Domain is ignored: it is only the DNS suffix, which an Edge server outside any domain also has.
     """
     yield from _version(server, f"{command}.AdminDisplayVersion")
     edition = server.get("Edition")
@@ -43,7 +42,7 @@ def exchange_server(server: Thing, command: str, machine: str | None) -> Iterato
     roles = {name.strip() for name in (role.text or "").split(",")} - {"", "None"} if role is not None else set()
     if role is not None and roles and all(name.isalpha() for name in roles):
         yield observed("nodes.only_mailbox_role", roles == {"Mailbox"}, role, f"{command}.ServerRole", machine)
-    # From 2013 on ServerRole shows `Mailbox` for a server that has this role too, so only its own property tells.
+    # Since 2013, ServerRole shows only `Mailbox` for a server that also has this role, so the dedicated property is needed.
     messaging = server.get("IsUnifiedMessagingServer")
     if messaging is not None and messaging.truth is not None:
         yield observed("nodes.unified_messaging", messaging.truth, messaging, f"{command}.IsUnifiedMessagingServer", machine)
@@ -59,7 +58,7 @@ def exchange_server(server: Thing, command: str, machine: str | None) -> Iterato
 
 
 def mailbox_server(server: Thing, command: str) -> Iterator[Observation]:
-    """Yield what one `Get-MailboxServer` object says."""
+    """Yield the facts from one `Get-MailboxServer` object."""
     yield from _version(server, f"{command}.AdminDisplayVersion")
     group = server.get("DatabaseAvailabilityGroup")
     if group is None:
@@ -72,7 +71,7 @@ def mailbox_server(server: Thing, command: str) -> Iterator[Observation]:
 
 
 def availability_groups(groups: Sequence[Thing]) -> Iterator[Observation | Listed]:
-    """Yield what `Get-DatabaseAvailabilityGroup` says; of several groups only that there are some, for one cluster is asked about."""
+    """Yield the facts of `Get-DatabaseAvailabilityGroup`. With several groups, the cluster is ambiguous, so yield only the topology."""
     for group in groups[:1]:
         command = "Get-DatabaseAvailabilityGroup"
         yield observed("workload.topology", "database-availability-group", group, command)
@@ -81,7 +80,7 @@ def availability_groups(groups: Sequence[Thing]) -> Iterator[Observation | Liste
             return
         if mode is not None and mode.text in _ACTIVATION_MODES:
             yield observed("cluster.dac_mode", _ACTIVATION_MODES[mode.text], mode, f"{command}.DatacenterActivationMode")
-        # What it is called in the table that is printed without `Format-List`.
+        # The default table output calls this column MemberServers.
         servers = group.get("Servers") or group.get("MemberServers")
         names, whole = _members(servers) if servers is not None else ([], False)
         if servers is not None and names and whole:
@@ -96,14 +95,14 @@ def availability_groups(groups: Sequence[Thing]) -> Iterator[Observation | Liste
 
 
 def _members(servers: Thing) -> tuple[list[str], bool]:
-    """Return the names of the servers in a list, and whether they are all."""
+    """Return the server names in a list, and whether the list is complete."""
     texts, whole = servers.members()
     names = [machine_name(re.split(r"[/\\]", text)[-1]) for text in texts]
     return [name for name in names if name], whole and all(names)
 
 
 def setup_file(file: Thing, command: str, machine: str) -> Iterator[Observation]:
-    """Yield what the version of `ExSetup.exe` says."""
+    """Yield the facts from the version of `ExSetup.exe`."""
     version = file.get("FileVersion")
     build = exchange_build(version.text or "") if version is not None else None
     if version is None or build is None:
@@ -123,7 +122,7 @@ def is_setup_file(file: Thing) -> bool:
 
 
 def server_name(server: Thing) -> str:
-    """Return how a `Get-ExchangeServer` or `Get-MailboxServer` object names its server."""
+    """Return the server name of a `Get-ExchangeServer` or `Get-MailboxServer` object."""
     return machine_name(*(found.text for found in (server.get("Name"), server.get("Fqdn")) if found is not None))
 
 
@@ -138,7 +137,7 @@ def _version(server: Thing, place: str) -> Iterator[Observation]:
 
 
 def _build_of(version: Thing) -> ExchangeBuild | None:
-    """Return the version that the text says; where an export has only the numbers, what they say."""
+    """Parse the version from its text, or else from its numeric properties."""
     found = exchange_build(version.text or "")
     if found is not None:
         return found
@@ -153,7 +152,7 @@ def _product(build: ExchangeBuild, seen: Thing, place: str) -> Iterator[Observat
 
 
 def _updates(build: ExchangeBuild, seen: Thing, place: str) -> Iterator[Observation]:
-    """Yield the updates that the build names; a build that no source names gives none."""
+    """Yield the update levels of a build, if the build is in the tables."""
     for field, number in (
         ("workload.cumulative_update", build.cumulative_update),
         ("workload.service_pack", build.service_pack),

@@ -1,9 +1,7 @@
-"""PowerShell CLIXML (Export-Clixml) bytes -> objects with properties, type names and line numbers.
+"""Parses PowerShell CLIXML (`Export-Clixml`) into objects with properties, type names and line numbers.
 
-In: a document whose root is `Objs`. Out: its top-level objects as views on the XML; a back reference (`Ref`, `TNRef`)
-is resolved only when asked for, so an object that contains itself costs nothing. Serialized .NET blobs (`BA`) and
-secure strings (`SS`) are never decoded. A property that is `Nil` was looked at and is empty; one that is not there was
-not looked at: `get` returns an object for the first and `None` for the second.
+Objects are views of the XML. References (`Ref`, `TNRef`) are resolved on access, so cycles are harmless. Serialised .NET data (`BA`) and
+secure strings (`SS`) are never decoded. `get` returns an object for an empty (`Nil`) property and `None` for a missing one.
 """
 
 from __future__ import annotations
@@ -57,7 +55,7 @@ class Thing:
 
     @property
     def types(self) -> tuple[str, ...]:
-        """Type names, most special first, without the `Deserialized.` and `Selected.` that a remote call or a selection adds."""
+        """The type names, most specific first, without the `Deserialized.` and `Selected.` prefixes."""
         for child in self.element.children:
             if child.tag == "TN":
                 return _type_names(child)
@@ -67,7 +65,7 @@ class Thing:
 
     @property
     def text(self) -> str | None:
-        """What PowerShell shows for this value: the string, the number, the name of the enumeration value."""
+        """The value as PowerShell displays it: a string, a number, or the name of an enumeration value."""
         element: Element | None = self.element
         if element is not None and element.tag == "Obj":
             element = element.child("ToString")
@@ -77,7 +75,7 @@ class Thing:
 
     @property
     def number(self) -> int | None:
-        """The whole number this value is or, for a value of an enumeration, stands for."""
+        """The value as an integer, including the numeric value of an enumeration."""
         element = self.element
         if element.tag == "Obj":
             element = next((child for child in element.children if child.tag in _NUMBERS), element)
@@ -107,7 +105,7 @@ class Thing:
         return None
 
     def word(self, name: str) -> str:
-        """Return a property as text, of an object among them its name; nothing where it is missing or empty."""
+        """Return a property as text (for an object, its name), or an empty string if it is missing or empty."""
         found = self.get(name)
         inner = found.get("Name") if found is not None else None
         return (found.text if found is not None else None) or (inner.text if inner is not None else None) or ""
@@ -118,14 +116,14 @@ class Thing:
         return [child.get("N") or "" for box in self.element.children if box.tag in ("Props", "MS") for child in box.children]
 
     def members(self) -> tuple[list[str], bool]:
-        """Return the texts of a list, exported or printed as `{A, B}`, and whether they are all: PowerShell ends a long one with dots."""
+        """Return the items of a list, exported or printed as `{A, B}`, and whether it is complete. PowerShell truncates long lists."""
         printed = re.fullmatch(r"\{(.*)\}", self.text or "")
         texts = printed[1].split(",") if printed is not None else [member.word("Name") or member.text or "" for member in self.items()]
         whole = ["" if text.strip().endswith(("...", "…")) else text.strip() for text in texts]
         return [text for text in whole if text], bool(whole) and all(whole)
 
     def at(self, *path: str) -> Thing | None:
-        """Return what stands down this path of properties, `None` if one of them is missing."""
+        """Return the value at this property path, or `None` if a property is missing."""
         here: Thing | None = self
         for name in path:
             here = here.get(name) if here is not None else None
@@ -163,7 +161,7 @@ def read_clixml(evidence: Evidence) -> tuple[Thing, ...]:
         identity = element.get("RefId")
         if identity is not None and element.tag == "Obj":
             if identity in document.objects:
-                # A second object of the same number would make every reference to it a guess.
+                # A duplicate id would make every reference to it ambiguous.
                 raise UnreadableEvidence(
                     f"two objects have the same RefId `{identity[:20]}`",
                     Place(evidence.name, element.line),
@@ -195,17 +193,17 @@ def _type_names(element: Element) -> tuple[str, ...]:
 
 
 def plain_type(name: str) -> str:
-    """Return a type name without what a remote call, a selection or CSV puts before it."""
+    """Return a type name without the prefixes added by remoting, `Select-Object` or CSV."""
     return _PREFIX.sub("", name, count=1)
 
 
 def observed(field: str, value: Value | _Absent, seen: Thing, place: str, item: str | None = None) -> Observation:
-    """Return the observation that `seen` carries at its own line."""
+    """Return an observation that cites the line of `seen`."""
     return Observation(field=field, value=value, source=Source(seen.file, seen.line, place), item=item)
 
 
 def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: int = 1) -> Thing:
-    """Return an object that PowerShell printed, from its properties with their lines; an empty text is what it prints for nothing."""
+    """Build an object from printed properties and their line numbers. Empty text becomes `Nil`."""
     line = min((line for _, line in properties.values()), default=line)
     whole, box = Element("Obj", {}, line), Element("Props", {}, line)
     whole.children.append(box)

@@ -1,8 +1,7 @@
-"""Windows objects in a PowerShell export -> observations about one machine and its cluster service.
+"""Extracts machine and cluster service facts from Windows objects such as Win32_OperatingSystem and `Get-Service` output.
 
-In: Win32_OperatingSystem, Win32_ComputerSystem, and the lists of `Get-Service` and `Get-WindowsFeature`. Only members of
-the list itself count: both lists repeat services and features inside others, as dependencies. HypervisorPresent is true
-on physical machines that run a hypervisor, so it says nothing here.
+Only top-level entries of service and feature lists count, because entries are repeated inside others as dependencies. HypervisorPresent is
+ignored, because it is also true on physical hosts that run a hypervisor.
 """
 
 from __future__ import annotations
@@ -35,12 +34,12 @@ _ON_EVERY_WINDOWS = {"eventlog", "rpcss"}
 
 
 def named_machine(thing: Thing, *names: str) -> str:
-    """Return the machine that one of these properties of a WMI object names."""
+    """Return the host name from the first of these WMI properties that has one."""
     return machine_name(*(found.text for found in map(thing.get, (*names, "PSComputerName", "__SERVER")) if found is not None))
 
 
 def operating_system(system: Thing, command: str, machine: str) -> Iterator[Observation]:
-    """Yield what one Win32_OperatingSystem object says."""
+    """Yield the facts from one Win32_OperatingSystem object."""
     yield from _release(system, command, machine)
     kind = system.get("ProductType")
     if kind is not None and kind.number == DOMAIN_CONTROLLER:
@@ -59,7 +58,7 @@ def operating_system(system: Thing, command: str, machine: str) -> Iterator[Obse
 
 
 def _release(system: Thing, command: str, machine: str) -> Iterator[Observation]:
-    """Yield release and edition; where caption and number disagree, both, so that the contradiction shows."""
+    """Yield the release and edition. If the caption and the number disagree, yield both so that the conflict is reported."""
     kind, caption, build, sku = (system.get(name) for name in ("ProductType", "Caption", "BuildNumber", "OperatingSystemSKU"))
     if kind is not None and kind.number == WORKSTATION:
         return
@@ -81,7 +80,7 @@ def _release(system: Thing, command: str, machine: str) -> Iterator[Observation]
 
 
 def _release_of_2003(system: Thing) -> str | None:
-    """Tell Windows Server 2003 from 2003 R2: same caption, same build, only OtherTypeDescription differs."""
+    """Distinguish Windows Server 2003 from 2003 R2, which differ only in OtherTypeDescription."""
     other = system.get("OtherTypeDescription")
     if other is None:
         return None
@@ -89,7 +88,7 @@ def _release_of_2003(system: Thing) -> str | None:
 
 
 def computer_system(system: Thing, command: str, machine: str) -> Iterator[Observation]:
-    """Yield what one Win32_ComputerSystem object says."""
+    """Yield the facts from one Win32_ComputerSystem object."""
     role = system.get("DomainRole")
     if role is not None and role.number in DOMAIN_ROLES:
         yield observed("nodes.domain_role", DOMAIN_ROLES[role.number], role, f"{command}.DomainRole", machine)
@@ -101,7 +100,7 @@ def computer_system(system: Thing, command: str, machine: str) -> Iterator[Obser
         domain = system.get("Domain")
         name = plain_words(domain.text) if domain is not None else None
         if domain is not None and name:
-            # Tools write it differently, and names of domains have no case (RFC 4343).
+            # Domain names are case-insensitive (RFC 4343), and tools capitalise them differently.
             yield observed("nodes.domain", name.casefold(), domain, f"{command}.Domain", machine)
     vendor, model = system.get("Manufacturer"), system.get("Model")
     if vendor is not None and model is not None:
@@ -113,7 +112,7 @@ def computer_system(system: Thing, command: str, machine: str) -> Iterator[Obser
 
 
 def _machine(system: Thing, kind: list[Observation], command: str, machine: str) -> Iterator[Observation]:
-    """Yield what the firmware says, and how many processors the machine has if that says that it is virtual."""
+    """Yield the firmware facts and, for a virtual machine, its number of processors."""
     yield from kind
     count = system.get("NumberOfLogicalProcessors")
     virtual = any(observation.field == "nodes.virtual" and observation.value is True for observation in kind)
@@ -128,7 +127,7 @@ def enclosure(chassis: Thing) -> Iterator[Observation]:
 
 
 def services(listed: Iterable[Thing]) -> Iterator[Observation]:
-    """Yield what a list of services says: Exchange, a cluster service that runs, or that a whole list has none."""
+    """Yield the facts from a service list: Exchange, a running cluster service, or its absence from a complete list."""
     by_machine: dict[str, list[Thing]] = {}
     for service in listed:
         name = service.get("MachineName")
@@ -141,7 +140,7 @@ def services(listed: Iterable[Thing]) -> Iterator[Observation]:
             stopped = stopped or (status is not None and status.text == "Stopped")
             names.add((name.text or "").casefold() if name is not None else "")
             if name is not None and (name.text or "").casefold() == _EXCHANGE_STORE:
-                # Stopped is what it is on a passive node.
+                # The status is ignored, because the service is stopped on a passive node.
                 yield observed("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
             product = _cluster_product(service)
             if name is None or product is None:
@@ -152,14 +151,14 @@ def services(listed: Iterable[Thing]) -> Iterator[Observation]:
                 yield observed("nodes.failover_clustering_installed", True, name, f"Get-Service {shown}", machine)
             if status is not None and status.text == "Running":
                 yield observed("cluster.service", product, status, f"Get-Service {shown}.Status")
-        # A list of running services only, or with a service that has no name, does not show that there is none.
+        # A list of only running services, or with an unnamed service, does not prove that there is no cluster service.
         if not known and stopped and "" not in names and len(names) > _FULL_LIST_OVER and names >= _ON_EVERY_WINDOWS:
             place = f"Get-Service: none of {len(found)} services is a known cluster service"
             yield observed("cluster.service", ABSENT, found[0], place)
 
 
 def _cluster_product(service: Thing) -> str | None:
-    """Signatures hold names of services and, where a source gives no other, display names."""
+    """Return the cluster product of a service, matching its name or display name."""
     for name in ("Name", "ServiceName", "DisplayName"):
         found = service.get(name)
         product = cluster_product(found.text or "") if found is not None else None
@@ -201,7 +200,7 @@ def forest(settings: Thing) -> Iterator[Observation]:
 
 
 def _asked_server(feature: Thing) -> str:
-    """Return the machine that answered: the list names it only in the class metadata of each feature."""
+    """Return the queried machine, which appears only in each feature's class metadata."""
     metadata = feature.at("ServerComponentDescriptor", "__ClassMetadata")
     names = [found.text for entry in metadata.items() if (found := entry.get("ServerName")) is not None] if metadata is not None else []
     return machine_name(*names)

@@ -1,7 +1,7 @@
-"""`clpstat` of EXPRESSCLUSTER, with or without `--long` -> the cluster service, its name and its servers.
+"""Reads EXPRESSCLUSTER's `clpstat` output, with or without `--long`: the cluster service, its name and its servers.
 
-No sample may be kept here; the form is that of outputs in NEC's public repositories. A server's name is filled up with dots, which tells
-it from the heartbeats below it; a name that leaves no room for dots may be shortened, and then the list is not known to be complete.
+No sample can be redistributed; the format follows output in NEC's public repositories. Server names are padded with dots, unlike the
+heartbeats under them. A name without dots may be truncated, so the list is then treated as incomplete.
 """
 
 from __future__ import annotations
@@ -23,12 +23,12 @@ _HEARTBEAT = re.compile(r"[a-z]{1,12}(?:hb|np)[0-9]{1,3} {1,255}: [A-Z].{0,200}"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the cluster's name above its servers."""
+    """Match text with the cluster's name above its servers."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the first status in the text says."""
+    """Yield the facts from the first status in the text."""
     understanding = Understanding(evidence.name, _AGAIN)
     servers: list[Line] = []
     opened, closed = 0, False

@@ -1,8 +1,7 @@
-"""`clustat` of Red Hat's older cluster software (rgmanager) -> observations about the cluster and the members that it shows.
+"""Reads `clustat` output from Red Hat's rgmanager: the cluster service, name, quorum and members.
 
-In: one output. No sample may be kept here; the form is that of outputs in public notes (`Member Status: Quorate`, a table under dashes).
-Out: service, name, quorum and members. A member without rgmanager is not shown (Red Hat's manual of Cluster Suite, "Member Status for
-clustat"), so the list is not known to be whole; a quorum disk stands among the members and is none.
+No sample can be redistributed; the format follows published examples. Members without rgmanager are not shown (Red Hat Cluster Suite
+manual, "Member Status for clustat"), so the list is treated as incomplete. A quorum disk is listed among the members but is not a node.
 """
 
 from __future__ import annotations
@@ -23,12 +22,12 @@ _AGAIN = "run `clustat` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that says whether the members are quorate in the words of `clustat`."""
+    """Match text with the `Member Status` line of `clustat`."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the lines say."""
+    """Yield the facts from the lines."""
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         words = line.strip()
         if (named := _NAME.fullmatch(words)) is not None and (name := plain_words(named[1])) is not None:

@@ -1,7 +1,7 @@
-"""`cluster node` and `cluster resource` of Windows' older command line (`cluster.exe`) -> the cluster service and its nodes.
+"""Reads `cluster node` and `cluster resource` output from the legacy Windows `cluster.exe`: the cluster service and its nodes.
 
-In: one output. No sample may be kept here; the form is that of outputs in public notes (`Listing status for all available nodes:`, a table
-under dashes). Out: the service and the nodes that it shows; nothing marks the end of the table, so they are not known to be all.
+No sample can be redistributed; the format follows published examples. The table has no end marker, so the node list is treated as
+incomplete.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _AGAIN = "run `cluster node` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the line that `cluster.exe` writes above its tables, or with the titles of its nodes."""
+    """Match text with the line that `cluster.exe` writes above its tables, or with the headers of its nodes."""
     head = plain(evidence.head)
     return _OPENS.search(head) is not None or _TITLES.search(head.decode("latin-1")) is not None
 

@@ -1,7 +1,7 @@
-"""`/etc/cluster/cluster.conf` of cman -> the cluster's name, members, votes and fencing devices.
+"""Reads cman's `/etc/cluster/cluster.conf`: the cluster's name, members, votes and fencing devices.
 
-No sample may be kept here; the form is that of files quoted in public. cman serves rgmanager and Pacemaker alike: services under `rm` show
-the first, `fence_pcmk` the second, and then the fencing devices are those of the CIB.
+No sample can be redistributed; the format follows published examples. Services under `rm` indicate rgmanager. `fence_pcmk` indicates
+Pacemaker, whose fencing devices are in the CIB instead.
 """
 
 from __future__ import annotations
@@ -18,12 +18,12 @@ from supportable.facts.fact import Observation, Source
 
 
 def recognises(evidence: Evidence) -> bool:
-    """An XML document `cluster` with the nodes of cman."""
+    """Match an XML document `cluster` with the nodes of cman."""
     return root_tag(evidence.head) == "cluster" and b"<clusternode" in evidence.head
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what is configured; lists and counts come only of sections that are closed and have no words in place of entries."""
+    """Yield the configuration. Lists and counts come only from closed sections without placeholder text."""
     root, unclosed, fault = read_beginning(evidence)
 
     def source(element: Element) -> Source:

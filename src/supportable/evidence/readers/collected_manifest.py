@@ -1,7 +1,6 @@
-"""The manifest of a bundle of `supportable collect` -> the machine on which its folder was collected.
+"""Reads the `MANIFEST.json` of a `supportable collect` bundle into a `Collected` entry.
 
-In: `MANIFEST.json`. Out: one `Collected`. It carries no fact of its own: what was not gathered, and which files no longer match their
-hashes, is found where all files of the bundle are at hand (`evidence/integrity.py`).
+The manifest identifies the machine but contains no facts. `evidence/integrity.py` verifies it after all files are read.
 """
 
 from __future__ import annotations
@@ -19,13 +18,13 @@ _HINT = "a bundle cannot be verified without its manifest: collect it again"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """JSON that names the schema of these manifests."""
+    """Match JSON that names the schema of these manifests."""
     head = evidence.head.removeprefix(b"\xef\xbb\xbf").lstrip()
     return head.startswith(b"{") and f'"{SCHEMA}"'.encode() in head[:1000]
 
 
 def read(evidence: Evidence) -> Iterator[Collected]:
-    """Yield what the manifest says; raise `UnreadableEvidence` for a damaged one."""
+    """Yield the facts from the manifest; raise `UnreadableEvidence` for a damaged one."""
     try:
         manifest = parse_manifest(evidence.data)
     except json.JSONDecodeError as error:

@@ -1,8 +1,7 @@
-"""One short answer of a command -> what it says, where the name of the file or the prompt above it tells which command it was.
+"""Reads short command output that is identified only by its file name or prompt, such as `systemctl_is-enabled_sbd`.
 
-In: a few lines that mean nothing alone (`10`, `enabled`, `x86_64`), under a name as sos reports give it (`systemctl_is-enabled_sbd`). The
-forms are those of the manuals; no sample was at hand. Out: one fact. What one would get wrong: the same word means another thing after
-another command, so that nothing here is known by its content.
+Values such as `10` or `enabled` mean different things for different commands, so content is never used for recognition. No sample was
+available; the formats follow the manuals.
 """
 
 from __future__ import annotations
@@ -20,12 +19,12 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, Va
 from supportable.facts.versions import version_key
 
 _LONGEST = 4000
-# systemctl(1), is-enabled: the states of a unit that starts, and of one that does not.
+# The unit states of `systemctl is-enabled`: systemctl(1).
 _ENABLED = {"enabled": True, "enabled-runtime": True, "disabled": False, "masked": False}
 
 
 def _one(field: str, values: dict[str, Value]) -> Callable[[str, Source], Iterator[Observation]]:
-    """Return how a word becomes the value of a field."""
+    """Return a parser that maps a word to a value of `field`."""
 
     def said(text: str, source: Source) -> Iterator[Observation]:
         if text in values:
@@ -47,7 +46,7 @@ def _firmware(part: str) -> Callable[[str, Source], Iterator[Observation]]:
 
 
 def _package(text: str, source: Source) -> Iterator[Observation]:
-    """Read `rpm -q` and `dpkg -s` of a package that is not there, and the version that `dpkg -s` shows."""
+    """Read the "not installed" messages of `rpm -q` and `dpkg -s`, and the version from `dpkg -s`."""
     missing = re.match(r"package (\S{1,100}) is not installed|dpkg-query: package '(\S{1,100})' is not installed", text)
     shown = re.search(r"\APackage: (\S{1,100})\nStatus: install ok installed\n(?:.*\n){0,20}?Version: (\S{1,100})", text)
     name = (missing[1] or missing[2]) if missing is not None else shown[1] if shown is not None else ""
@@ -57,7 +56,7 @@ def _package(text: str, source: Source) -> Iterator[Observation]:
 
 
 def _hana_systems(text: str, source: Source) -> Iterator[Observation]:
-    """Count the systems whose profiles of a database instance `/usr/sap/sapservices` names, those in comments too."""
+    """Count the systems with a database instance profile in `/usr/sap/sapservices`, including commented-out ones."""
     if systems := set(re.findall(r"\bpf=\S{0,200}/([A-Z]\w\w)_HDB\d\d_", text)):
         yield Observation(field="nodes.hana_systems", value=len(systems), source=source, item=THIS_MACHINE)
 
@@ -74,7 +73,7 @@ _COMMANDS = (
     ("crm_node|hostname_addresses", _one("nodes", {})),
     ("(?:rpm_-q|dpkg_-s|dpkg_--status)_.*", _package),
 )
-"""Name of a file, or of a command after a prompt -> how its answer is read."""
+"""Pairs of a pattern for the file or command name and the parser for its output."""
 
 
 def _reading(name: str) -> Callable[[str, Source], Iterator[Observation]] | None:
@@ -83,12 +82,12 @@ def _reading(name: str) -> Callable[[str, Source], Iterator[Observation]] | None
 
 
 def recognises(evidence: Evidence) -> bool:
-    """A short text under the name of one of the commands."""
+    """Match a short text under the name of one of the commands."""
     return len(evidence.data) <= _LONGEST and _reading(evidence.name) is not None and b"\0" not in plain(evidence.data)
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the answer says."""
+    """Yield the facts from the output."""
     parse = _reading(evidence.name)
     lines = lines_of(evidence, "run the command again")
     first = next((number for number, line in enumerate(lines, 1) if line.strip()), 0)

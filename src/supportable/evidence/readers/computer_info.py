@@ -1,14 +1,13 @@
-"""What `Get-ComputerInfo` prints -> the two objects of WMI whose properties it shows under other names.
+"""Converts `Get-ComputerInfo` output to Win32_OperatingSystem (`Os...`) and Win32_ComputerSystem (`Cs...`) objects.
 
-In: its object. Out: Win32_OperatingSystem (`Os...`) and Win32_ComputerSystem (`Cs...`), for the rules of these. The
-form is that of outputs quoted in public; a property that the command could not get is printed empty, and says nothing.
+The format follows published examples. Empty properties are ones that the command could not retrieve, and are ignored.
 """
 
 from __future__ import annotations
 
 from supportable.evidence.readers.clixml_objects import Thing, printed_object
 
-# Where two are given, the later one counts.
+# If two properties map to the same name, the later one wins.
 _OF_SYSTEM = {
     "CsName": "CSName",
     "WindowsProductName": "Caption",

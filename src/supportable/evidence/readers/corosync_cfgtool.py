@@ -1,8 +1,7 @@
-"""`corosync-cfgtool -s` -> observations about the links of corosync.
+"""Reads `corosync-cfgtool -s`: the transport and the number of links, regardless of their state.
 
-In: one output; the real sample is that of corosync 3.1 on the cluster of a laboratory, the form of corosync 2 (`RING ID`) is that of its
-manual page. Out: how many links there are, whatever their state, and the transport. The protocol beside a link is the one in use, not
-the one that is set, so it is not reported.
+The real sample is from corosync 3.1 on a lab cluster; the corosync 2 format (`RING ID`) follows its manual page. The protocol shown for a
+link is the one in use, not the configured one, and is ignored.
 """
 
 from __future__ import annotations
@@ -21,18 +20,18 @@ _OPENS = re.compile(
 )
 _TRANSPORT = re.compile(r"Local node ID [0-9]{1,12}, transport ([a-z]{2,10})")
 _AGAIN = "run `corosync-cfgtool -s` again and save its output"
-# Its title, and what stands under a link: `addr = 10.0.0.1`, `status:`, `nodeid: 1: connected`, `id = 10.0.0.1`.
+# The heading, and the lines under a link: `addr = 10.0.0.1`, `status:`, `nodeid: 1: connected`, `id = 10.0.0.1`.
 _OTHERS = re.compile(r"Printing (?:ring|link) status\.|Local node ID .*|(?:addr|id|status)\s*(?:=|:).*|node(?:id)?\s*[0-9]{0,12}\s*:.*")
 _LINK = re.compile(r"(?:LINK|RING) ID ([0-9]{1,2})(?:[ \t].{0,40})?")
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the line that names the local node, or with the first link."""
+    """Match text with the line that names the local node, or with the first link."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the lines say; raise `UnreadableEvidence` when it is not text."""
+    """Yield the facts from the lines; raise `UnreadableEvidence` for binary data."""
     links: dict[str, int] = {}
     below: list[int] = []
     lines = numbered(lines_of(evidence, _AGAIN))
@@ -46,7 +45,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         elif below and line.strip():
             below[-1] += 1
     understanding = Understanding(evidence.name, _AGAIN)
-    # Below each link stand as many lines as below the others: where the last has fewer, the text breaks off, and links may be lost.
+    # All links have the same number of lines. If the last has fewer, the text is truncated and links may be missing.
     if links and len(set(below)) == 1 and understanding.of(lines, _LINK, _OTHERS):
         yield Observation("cluster.links", len(links), Source(evidence.name, min(links.values()), "links"))
     understanding.settle()

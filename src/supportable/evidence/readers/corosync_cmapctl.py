@@ -1,8 +1,8 @@
-"""`corosync-cmapctl` -> observations about the messaging layer, its nodes, and which node the output comes from.
+"""Reads `corosync-cmapctl`: corosync's settings, its nodes, and the local node.
 
-In: one output, whole or of some keys; real samples are those of Trento and Red Hat Insights. Out: what corosync holds. Keys are
-printed in alphabetic order, so that what has a key of `totem` has all of `nodelist` and `quorum` too; only then does a missing key say
-that there is none. The token timeout is the one that is set; without one, that in use, to which corosync adds for each further node.
+The real samples are from Trento and Red Hat Insights. Keys are printed alphabetically, so output that runs from the first node to a `totem`
+key includes all of `nodelist` and `quorum`. Only then does a missing key mean that a setting is absent. The configured token timeout is
+preferred to the effective one, which corosync increases for each additional node.
 """
 
 from __future__ import annotations
@@ -31,12 +31,12 @@ _Keys = dict[str, tuple[str, int]]
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with a key of corosync, its type in parentheses, and a value."""
+    """Match text with a key of corosync, its type in parentheses, and a value."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the keys say; raise `UnreadableEvidence` when it is not text."""
+    """Yield the facts from the keys; raise `UnreadableEvidence` for binary data."""
     keys: _Keys = {}
     lines = numbered(lines_of(evidence, _AGAIN))
     for number, line in lines:
@@ -58,7 +58,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
 
 
 def _from_nodes_to_totem(keys: _Keys) -> bool:
-    """Whether these are all keys from the first node, which has the number 0, to those of `totem`."""
+    """Whether the keys run from node 0 through to `totem`."""
     return any(key.startswith("totem.") for key in keys) and any(key.startswith("nodelist.node.0.") for key in keys)
 
 
@@ -82,7 +82,7 @@ def _numbers(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
 
 
 def _links(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
-    """Yield how many links there are if every node has the same ones, and the protocol under them where knet carries them."""
+    """Yield the number of links, if all nodes have the same ones, and the knet transport protocol."""
     addresses: dict[str, set[str]] = {}
     where = 0
     for key, (_, line) in keys.items():
@@ -104,7 +104,7 @@ def _links(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
 
 
 def _nodes(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation | Listed]:
-    """Yield the nodes if each has a name, and which of them printed this."""
+    """Yield the node list, if every node has a name, and the local node."""
     numbers = sorted({key.split(".")[2] for key in keys if key.startswith("nodelist.node.")}, key=lambda digits: (len(digits), digits))
     names = [machine_name(keys.get(f"nodelist.node.{number}.name", ("", 0))[0]) for number in numbers]
     here = keys.get("nodelist.local_node_pos", ("", 0))

@@ -1,9 +1,8 @@
-"""corosync.conf -> observations about the messaging layer and the names of its nodes.
+"""Reads `corosync.conf`: cluster name, transport, links, token timeout, votes, quorum device and nodes.
 
-In: the bytes of one file. Out: name, transport, links, token timeout, votes, quorum device, and the complete list of nodes
-when each has a name. The file is evidence of corosync, not of the cluster service above it. What it does not set has a default that
-differs by version and is not reported; two_node and expected_votes mean nothing unless votequorum is the provider.
-Of a text that is cut or has other lines in it, what stands there counts; lists, counts and absences come of whole sections alone.
+The file does not identify the cluster service that runs on corosync. Defaults differ between versions and are not reported. `two_node` and
+`expected_votes` apply only if votequorum is the provider. In truncated or damaged text, values are still read, but lists, counts and
+absences come only from intact sections.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ _STANDS_IN = {
     **dict.fromkeys(("provider", "two_node", "expected_votes", "device"), "quorum"),
     "node": "nodelist",
 }
-"""The section of a key or inner section, for a text that begins inside it."""
+"""The enclosing section of each key or subsection, for text that starts in the middle of it."""
 _NUMBERS = {
     "totem.token": "cluster.token_timeout_ms",
     "quorum.expected_votes": "cluster.expected_votes",
@@ -49,7 +48,7 @@ class _Inner:
 
 @dataclass(slots=True)
 class _Sections:
-    """What the sections say: the last value of each key with its line, and every section inside another."""
+    """The parsed file: the last value and line of each key, and all nested sections."""
 
     opened: dict[str, int] = field(default_factory=dict)
     values: dict[str, tuple[str, int]] = field(default_factory=dict)
@@ -58,7 +57,7 @@ class _Sections:
     fault: tuple[str, int] | None = None
 
     def doubt(self, message: str, line: int, sections: Iterable[str]) -> None:
-        """Remember the first thing that corosync would refuse, and which sections are not whole."""
+        """Record the first syntax error, and mark sections as damaged."""
         self.fault = self.fault or (message, line)
         self.damaged.update(sections)
 
@@ -67,7 +66,7 @@ class _Sections:
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with a `totem` or `nodelist` section, or the provider of quorum, near its beginning."""
+    """Match text with a `totem` or `nodelist` section, or the provider of quorum, near its start."""
     return _OPENS.search(evidence.head) is not None
 
 
@@ -99,7 +98,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
 
 
 def _links(config: _Sections, file: str) -> Iterator[Observation]:
-    """Yield how many links there are if every node has the same ones, and the protocol under them where knet carries them."""
+    """Yield the number of links, if all nodes have the same ones, and the knet transport protocol."""
     nodes, interfaces = config.all("nodelist.node"), config.all("totem.interface")
     addressed = [frozenset(key for key in node.values if _ADDRESS.fullmatch(key)) for node in nodes]
     bound = {
@@ -123,7 +122,7 @@ def _links(config: _Sections, file: str) -> Iterator[Observation]:
 
 
 def _quorum_device(config: _Sections, file: str) -> Iterator[Observation]:
-    """Yield whether votequorum has a device, and whether heuristics are on; what does not say so is `ABSENT`."""
+    """Yield whether votequorum has a device and whether heuristics are on. An unset heuristics mode is `ABSENT`."""
     devices, heuristics = config.all("quorum.device"), config.all("quorum.device.heuristics")
     line = devices[0].line if devices else config.opened["quorum"]
     whole = "quorum" not in config.damaged
@@ -161,12 +160,12 @@ def _sections(evidence: Evidence) -> _Sections:
             if len(open_sections) == 1:
                 config.opened.setdefault(section, number)
             else:
-                # No section that is asked for stands deeper than three; the path of a deeper one is left empty.
+                # No relevant section is more than three levels deep, so deeper ones get an empty path.
                 path = ".".join(name for name, _ in open_sections) if len(open_sections) <= 3 else ""
                 inner.append(_Inner(path, number))
                 config.inner.append(inner[-1])
         elif ":" in line:
-            # The value may go on: in what was cut off, or in a next line that is nothing by itself.
+            # Skip a value that may be incomplete, because the text is truncated or the next line continues it.
             if number == len(lines) or _REST.fullmatch(lines[number]):
                 continue
             key, _, text = (part.strip(_BLANK) for part in line.partition(":"))

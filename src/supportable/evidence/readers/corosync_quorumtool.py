@@ -1,8 +1,7 @@
-"""`corosync-quorumtool -s`, `pcs quorum status` and `pvecm status` -> observations about votes and quorum.
+"""Reads `corosync-quorumtool -s`, `pcs quorum status` and `pvecm status`: quorum, votes, two-node mode and quorum device.
 
-In: one output; the real sample is that of Red Hat Insights, with a heading damaged on purpose. Out: quorum, votes, two-node mode,
-quorum device. The members it shows are those of this partition, not all that are configured, so no list of nodes comes of it;
-and a device that is not registered is not shown, so only its presence says something.
+The real sample is from Red Hat Insights and has a deliberately damaged heading. The output shows only the members of the current partition,
+so it gives no node list. An unregistered quorum device is not shown, so only its presence is reported.
 """
 
 from __future__ import annotations
@@ -24,15 +23,15 @@ _AGAIN = "run `corosync-quorumtool -s` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the heading of one of the first two sections, or the provider."""
+    """Match text with the heading of one of the first two sections, or the provider."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what its sections say; one under another heading is not read, and named as the place where reading stopped."""
+    """Yield the facts of the known sections, then raise `UnreadableEvidence` if there is an unknown section."""
     lines = lines_of(evidence, _AGAIN)
     strange = 0
-    # What stands above the first heading has lost its own.
+    # Assume that lines before the first heading belong to the first section.
     section = _SECTIONS[0]
     for number, line in enumerate(lines, 1):
         if number < len(lines) and re.fullmatch(r"[-~]{5,80}", lines[number].strip()):

@@ -1,8 +1,8 @@
-"""`crm configure show` -> observations about the cluster's options, fencing devices and members.
+"""Reads `crm configure show`: cluster options, fencing devices and members.
 
-In: one output (`cib.txt` of a `crm report`, `ha.txt` of a supportconfig); the real sample is of a SLES 15 SP1 cluster. Out: what is
-configured. A line that ends with a backslash goes on in the next one that is not empty; remote nodes have a type and are no members.
-Options that a rule decides are not reported, because rules depend on the time.
+It also appears as `cib.txt` in a `crm report` and in `ha.txt` of a supportconfig. The real sample is from SLES 15 SP1. A line that ends in
+a backslash continues on the next non-empty line. Remote nodes have a type and are not members. Options that depend on a rule are not
+reported, because rules can depend on the time.
 """
 
 from __future__ import annotations
@@ -30,22 +30,22 @@ _NODE = re.compile(
 )
 _AGENT = re.compile(r"(primitive|rsc_template) (\S{1,200}) (\S{1,200}).*")
 _ON_DLM = re.compile(r"primitive .*\bfstype=\"?(?:gfs2|ocfs2)\b.*")
-# What `crm` defines, with as much after it as tells a whole line from one that was wrapped (crm(8), "configure").
+# The definitions of `crm`, with enough of their syntax to distinguish a complete line from a wrapped one (crm(8), "configure").
 _DEFINES = re.compile(
     _NODE.pattern + r"|(?:primitive|rsc_template) \S{1,200} [@\w]\S{1,200}(?: .*)?"
     r"|(?:property|rsc_defaults|op_defaults) (?:\$id=)?[\"\w.-]{1,120}:?(?: .*)?|(?:group|clone|ms|bundle|tag|alert) \S{1,200} .+"
     r"|(?:location|colocation|order|rsc_ticket|fencing_topology|acl_target|role|user|xml|monitor)\b.*"
 )
-# After the first word and the id, pairs alone, or a rule with its pairs.
+# After the keyword and id come either pairs only, or a rule with its pairs.
 _PROPERTIES = re.compile(r'property (?:\$id=)?"?[\w.-]{1,120}"?:?(?: +[\w-]{1,80}=(?:"[^"]{0,300}"|[^\s"]{0,300}))*|property .*\brule\b.*')
 _SET = re.compile(r'([a-z][a-z0-9_-]{1,80})=(?:"([^"]{0,300})"|(\S{0,300}))')
-# Larger ones are addresses, in any order.
+# Node ids above this are derived from IP addresses and are not sequential.
 _COUNTED = 1000
 _AGAIN = "run `crm configure show` again and save its output"
 
 
 class _Definition(NamedTuple):
-    """One definition on one line, and the lines it was written on."""
+    """A definition joined into one line, with its original lines."""
 
     text: str
     line: int
@@ -54,13 +54,13 @@ class _Definition(NamedTuple):
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with a set of properties and another definition of `crm`, or with nodes and then a resource."""
+    """Match text with a set of properties and another definition of `crm`, or with nodes and then a resource."""
     head = plain(evidence.head)
     return (_PROPERTY.search(head) is not None and _OTHERS.search(head) is not None) or _BEGINS.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what is configured; raise `UnreadableEvidence` where a definition goes on and the text does not."""
+    """Yield the configuration. Raise `UnreadableEvidence` if the text ends in the middle of a definition."""
     definitions = list(_definitions(evidence))
     file, understanding = evidence.name, Understanding(evidence.name, _AGAIN)
     above = _above_the_nodes(definitions)
@@ -70,7 +70,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     del definitions[:above]
     whole = understanding.of([(definition.line, definition.text) for definition in definitions], _DEFINES)
     broken = next((definition for definition in definitions if definition.broken), None)
-    # Defaults stand after all that is read here.
+    # Defaults come after everything that is read here.
     whole = whole and (broken is None or broken.text.startswith(("rsc_defaults ", "op_defaults ")))
     yield Observation("cluster.service", "pacemaker", Source(file, definitions[0].line if definitions else 1, "crm configure show"))
     for definition in definitions:
@@ -114,7 +114,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _above_the_nodes(definitions: list[_Definition]) -> int:
-    """Return how many lines stand above the first node: words, or the rest of a node, since resources and options come after all nodes."""
+    """Return the number of entries before the first node. They are prose or the rest of a node, because nodes are printed first."""
     for at, definition in enumerate(definitions):
         if _DEFINES.fullmatch(definition.text) or re.search(r"stonith[:-]|^property\b", definition.text):
             return at if definition.text.startswith("node ") else 0
@@ -129,7 +129,7 @@ def _agents(definitions: list[_Definition], file: str) -> list[tuple[str, Source
 
 
 def _from_the_first(members: list[re.Match[str]]) -> bool:
-    """Whether no node was cut off above: where corosync counts them from 1, the first one shows it."""
+    """Whether the first node is present, which can be checked if the node ids start at 1."""
     numbers = [int(number[1]) for member in members if (number := re.match(r"node ([0-9]{1,12}): ", member[0])) is not None]
     return not numbers or min(numbers) == 1 or min(numbers) > _COUNTED
 

@@ -1,9 +1,8 @@
-"""`crm_mon --output-as=xml` -> observations about the cluster as it ran, and its members.
+"""Reads `crm_mon --output-as=xml`: stack, version of the designated controller, quorum, options and members.
 
-In: one `pacemaker-result` of `crm_mon`, or the `crm_mon` document of Pacemaker 1.1 and 2.0. Out: stack, version of the
-designated controller, quorum, options, members. The options are those in force: where nobody set an option, `crm_mon`
-writes the default of that version. `--node`, `--resource` and `--exclude` shorten the output, so its nodes and fencing devices are all
-of them only when it shows as many nodes, or instances of resources, as its summary counts.
+It accepts a `pacemaker-result` document, or the `crm_mon` document of Pacemaker 1.1 and 2.0. The options are the effective values,
+including defaults. `--node`, `--resource` and `--exclude` shorten the output, so nodes and fencing devices are treated as complete only if
+their number matches the summary.
 """
 
 from __future__ import annotations
@@ -29,7 +28,7 @@ _OPTIONS = {
 
 
 def recognises(evidence: Evidence) -> bool:
-    """A `crm_mon` document, or a `pacemaker-result` that was asked of `crm_mon` or has a summary."""
+    """Match a `crm_mon` document, or a `pacemaker-result` that came from `crm_mon` or has a summary."""
     tag = root_tag(evidence.head)
     if tag == "pacemaker-result":
         return b"<summary" in evidence.head or _ASKED.search(evidence.head) is not None
@@ -37,7 +36,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the output says; an output without a summary and nodes (an error message) says nothing."""
+    """Yield the facts. Output without a summary and nodes, such as an error message, has none."""
     root, _, fault = read_beginning(evidence)
     yield from _result(root, evidence)
     if fault is not None:
@@ -90,10 +89,7 @@ def _members(nodes: Element, configured: str | None, file: str) -> Iterator[List
 
 
 def _fencing(resources: Element, configured: str | None, file: str) -> Iterator[Observation]:
-    """Yield how many fencing devices there are if all instances of resources are shown, and none that is not configured any more.
-
-    Those of a clone are one device.
-    """
+    """Yield the number of fencing devices, if all resource instances are shown and none is orphaned. A clone counts once."""
     shown = list(resources.all("resource"))
     if configured != str(len(shown)) or any(boolean(resource.get("orphaned")) is True for resource in shown):
         return

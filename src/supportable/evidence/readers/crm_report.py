@@ -1,10 +1,11 @@
-"""`sysinfo.txt` and `crm_mon.txt` of a `crm report` -> observations about the machine and the running cluster.
+"""Reads `sysinfo.txt` and `crm_mon.txt` from a `crm report`.
 
-In: one of the two texts. Out: from `sysinfo.txt` the packages of Pacemaker and corosync, and the operating system and architecture
-of the machine, which the file does not name; from `crm_mon.txt` stack, version, quorum and members.
-The distribution that a package names is the one it was built for: only the C library's is taken for the machine's, since
-other packages come from anywhere, and it never tells the service pack or minor release. Nor does the kernel: the real sample,
-of SP1, has 4.12.14-110, which lies before the first kernel of SP1 in SUSE's own table (openSUSE/sca-patterns-base, SUSE.py).
+`sysinfo.txt` gives the Pacemaker and corosync versions, operating system and architecture, but no host name. `crm_mon.txt` gives the stack,
+version, quorum and members.
+
+A package's distribution is the one it was built for. Only glibc's is used for the machine, because other packages can come from anywhere,
+and it never shows the service pack or minor release. Nor does the kernel: the real SP1 sample has 4.12.14-110, which is older than the
+first SP1 kernel in SUSE's table (openSUSE/sca-patterns-base, SUSE.py).
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unrecognised, Value
 from supportable.facts.versions import version_key
 
-# The headings with blanks are those of today (crmsh/report/collect.py, collect_sys_info()).
+# Current versions write the headings with spaces (crmsh/report/collect.py, collect_sys_info()).
 _SYSINFO = re.compile(rb"(?:^|\n)#####(?:Cluster (?:info|related packages):| (?:System info|Installed cluster related packages) #####)")
 # Pacemaker 2.1 and later print the same lines as items of a list (`  * Stack: corosync`).
 _MONITOR = re.compile(
@@ -35,12 +36,12 @@ _FIELDS = {"pacemaker": "nodes.cluster_stack_version", "corosync": "nodes.corosy
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that opens with the headings of `sysinfo.txt`, or with the summary that `crm_mon` prints."""
+    """Match text that starts with the headings of `sysinfo.txt`, or with the summary that `crm_mon` prints."""
     return _SYSINFO.search(evidence.head) is not None or _MONITOR.search(evidence.head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the text says; raise `UnreadableEvidence` when it is not text or breaks off before it says anything."""
+    """Yield the facts. Raise `UnreadableEvidence` for binary data, or if the text ends before the package list."""
     lines = evidence.data.decode("utf-8", "replace").split("\n")
     for number, line in enumerate(lines, 1):
         if "\0" in line:

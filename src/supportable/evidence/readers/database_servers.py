@@ -1,6 +1,7 @@
-"""Turns what a text says about database servers into observations: each server is a machine of its own.
+"""Converts facts about database servers into observations, treating each server as a separate machine.
 
-Where servers differ, the workload's fact is in dispute. The release and service pack of a version number are pack data (`derived`).
+If servers differ, the application-level fact is disputed. The mapping from version numbers to releases and service packs is pack data
+(`derived`).
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ def product_facts(product: str, version: str, source: Source, *, exact: bool = T
 
 
 def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> Iterator[Observation]:
-    """Yield the facts of the workload and of each machine. Where the nodes are listed, servers without a name add no further ones."""
+    """Yield the facts of the application and of each machine. If the nodes are listed, unnamed servers add no further nodes."""
     distinct = _merged(servers)
     for field in dict.fromkeys(field for server in distinct for field in server.facts if not field.startswith("nodes.")):
         reported = [server.facts[field] for server in distinct if field in server.facts]
@@ -65,7 +66,7 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
 
 
 def _merged(servers: Sequence[Server]) -> list[Server]:
-    """Join what can be about one server: a text often has its version twice, or its edition in a second result."""
+    """Merge entries that can describe the same server, because a text often repeats the version or has the edition in another result."""
     distinct: list[Server] = []
     for server in sorted(servers[:_MOST_SERVERS], key=lambda server: not server.machine):
         same = [other for other in distinct if _can_be_one(server, other)]
@@ -74,7 +75,7 @@ def _merged(servers: Sequence[Server]) -> list[Server]:
         elif len(same) == 1:
             same[0].facts.update(server.facts | same[0].facts)
     if len(servers) > _MOST_SERVERS:
-        # Nothing is known to hold for all of them.
+        # An empty server stands for those not read, so that no fact is assumed to apply to all.
         distinct.append(Server({}))
     return distinct
 

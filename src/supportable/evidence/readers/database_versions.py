@@ -1,8 +1,8 @@
-"""Reads the lines in which MariaDB, MySQL, PostgreSQL, Oracle Database and SAP HANA tell their version.
+"""Reads the version lines of MariaDB, MySQL, PostgreSQL, Oracle Database and SAP HANA.
 
-No sample may be kept here; the forms are those of outputs quoted in public. A client's version is not the server's: that of `psql` and
-SQL*Plus is never read, and that of `mariadb` gives only the release, where no line of a server stands beside it.
-The starts of a server in its log are not read either: they tell every version that it once had.
+No sample can be redistributed; the formats follow published examples. The client versions of `psql` and SQL*Plus are ignored. That of
+`mariadb` gives only the release, and only if there is no server version. Startup messages in logs are ignored, because they include earlier
+versions.
 """
 
 from __future__ import annotations
@@ -49,10 +49,10 @@ def _percona(_: re.Match[str], source: Source) -> Iterator[Observation]:
 
 
 def oracle_version(version: str, source: Source) -> Iterator[Observation]:
-    """Yield what a version of Oracle Database says. Since 18c, `19.0.0.0.0` names the release whatever update is installed."""
+    """Yield the facts from a version of Oracle Database. Since 18c, `19.0.0.0.0` names the release whatever update is installed."""
     numbers = [int(number) for number in version.split(".")]
     if numbers[-1] > 99:
-        # A patch has its day in the last place, where the server prints 0.
+        # A patch has a date as its last number, where the server prints 0.
         version = f"{version.rpartition('.')[0]}.0"
     yield from product_facts("oracle-database", version, source, exact=numbers[0] < 18 or numbers[1] > 0)
     if 18 <= numbers[0] <= 21 and numbers[1]:
@@ -75,7 +75,7 @@ def _oracle_patch(found: re.Match[str], source: Source) -> Iterator[Observation]
     return oracle_version(found["version"], source)
 
 
-# A word that the text must have, the form, what it is called, and its facts.
+# Each entry: a required substring, the pattern, the source label, and the function that yields the facts.
 _LINES: tuple[tuple[str, str, str, _Facts], ...] = (
     ("-MariaDB", rf"(?:{_CELL}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "server version", _product("mariadb")),
     ("MySQL ", rf"{_OF_MYSQL}MySQL (?:Community|Enterprise) Server", "server version", _product("mysql")),
@@ -92,7 +92,7 @@ _LINES: tuple[tuple[str, str, str, _Facts], ...] = (
 
 
 def servers_in(lines: Sequence[str], file: str) -> list[Server]:
-    """Return a server for each line that tells a version."""
+    """Return a server for each version line."""
     text = "\n".join(lines)
     servers = []
     for word, form, place, facts in _LINES:
@@ -107,7 +107,7 @@ def servers_in(lines: Sequence[str], file: str) -> list[Server]:
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with one of the lines in its beginning."""
+    """Match text with one of the lines in its beginning."""
     return bool(servers_in(plain(evidence.head).decode("utf-8", "replace").splitlines(), evidence.name))
 
 

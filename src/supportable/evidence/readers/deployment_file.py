@@ -1,8 +1,7 @@
-"""A deployment file (YAML or JSON), as a user writes it -> observations.
+"""Reads deployment files (YAML or JSON).
 
-Every part is optional: what is not written, or is `null`, is not observed, `none` says "known not to be there", and a list that is
-written is complete unless `partial: true` stands in it. Identifiers and names that people use are both understood, in keys
-and in values. All problems of the file are reported at once.
+Every field is optional. An omitted or `null` field is unknown, `none` means absent, and a list is complete unless it has `partial: true`.
+Keys and values can be identifiers or common names. All problems in a file are reported together.
 """
 
 from __future__ import annotations
@@ -28,13 +27,13 @@ _MAIN_FIELD = {
     "workload": "workload.product", "cluster": "cluster.service", "nodes.os": "nodes.os.release",
     "cluster.witness": "cluster.witness.os.release", "cluster.witness.os": "cluster.witness.os.release",
 }  # fmt: skip
-"""What a group is about where a text stands in its place: `os: RHEL 9.4`."""
+"""The field that receives the value if a group is given as text: `os: RHEL 9.4`."""
 _FIELDS_HINT = "All fields: `supportable facts --fields`"
 _TOPICS_HINT = "All topics: `supportable facts --topics`"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with at least one top-level key of a deployment file."""
+    """Match text with at least one top-level key of a deployment file."""
     return _has_top_key(evidence.head)
 
 
@@ -53,7 +52,7 @@ def read(evidence: Evidence) -> list[Observation | Listed | Words]:
 
 
 def deployment_name(evidence: Evidence) -> str | None:
-    """Return what `deployment:` names, `None` when it does not."""
+    """Return the value of `deployment:`, or `None`."""
     tree, _ = _parsed(evidence)
     name = tree.get("deployment") if isinstance(tree, Table) else None
     return name.text if isinstance(name, Scalar) and not _is_null(name) else None
@@ -67,12 +66,12 @@ def _parsed(evidence: Evidence) -> tuple[Node | None, tuple[Problem, ...]]:
 
 
 def observe(tree: Table, problems: list[Problem]) -> Iterator[Observation | Listed | Words]:
-    """Yield what the tree of a deployment says; problems go into `problems`."""
+    """Yield the observations in a parsed deployment file, and append any problems to `problems`."""
     return _File(problems).read(tree)
 
 
 class _File:
-    """One deployment file on its way: facts and problems so far."""
+    """The state of reading one deployment file: its facts and problems so far."""
 
     def __init__(self, problems: list[Problem]) -> None:
         self.problems = problems
@@ -82,7 +81,7 @@ class _File:
         self.problems.append(Problem(message, place, hint))
 
     def read(self, tree: Table) -> Iterator[Observation | Listed | Words]:
-        """Return everything that the file says."""
+        """Return all observations in the file."""
         for key, node in tree.pairs:
             if key.text == "deployment":
                 if not _is_null(node) and (not isinstance(node, Scalar) or not node.text):
@@ -119,7 +118,7 @@ class _File:
             self._field(TOPICS[name], value or Scalar("true", key.place), None, key)
 
     def _entry(self, key: Scalar, node: Node, prefix: str, item: str | None, *, beside: Node) -> None:
-        """Read one key below a group; `beside` is the mapping that it stands in."""
+        """Read one key of a group. `beside` is the mapping that contains it."""
         name: str | None = prefix + key.text
         field = FIELDS.get(name or "")
         if field is None:
@@ -136,7 +135,7 @@ class _File:
             self._group(name, node, item)
 
     def _unknown(self, key: Scalar, node: Node, prefix: str) -> None:
-        """Refuse a key that nobody knows. One that stands in the wrong place gives no fact, and the answer names it."""
+        """Report an unknown key as an error. A known key in the wrong group gives no fact and is mentioned in the answer instead."""
         from supportable.evidence.names.keys import misplaced
 
         full, right = prefix + key.text, misplaced(prefix, key.text)
@@ -165,7 +164,7 @@ class _File:
                 raise ValueError(f"`{node.text}` is not a value of `{name}`")
             value = ABSENT if node.text == "none" and node.quoted is False and field.none_is is None else FIELDS[name].parse(node.text)
         except ValueError as error:
-            # Imported here because a file of identifiers needs no names, and the command must start fast.
+            # Imported lazily for fast startup: a file of identifiers needs no names.
             from supportable.evidence.readers.written_components import say_products
             from supportable.evidence.readers.written_words import say_words
 
@@ -235,7 +234,7 @@ class _File:
         if name.casefold() in names:
             self.say(f"`{name}` appears twice in `{listing}`", entry.place, f"it first appears on line {names[name.casefold()].line}")
         names.setdefault(name.casefold(), entry.place)
-        # An item is there even when nothing else is written of it.
+        # Record the item even if it has no fields.
         self.facts.add(Observation(field=listing, value=name, source=_source(entry.place, listing), item=name))
         for key, child in entry.pairs if isinstance(entry, Table) else ():
             if key.text == "name":
@@ -246,11 +245,11 @@ class _File:
 
 
 def _full_name(prefix: str, key: str) -> str | None:
-    """Return the field, group or listing that a key means, `None` for one that nobody knows."""
+    """Return the field, group or listing for a key, or `None` if the key is unknown."""
     name = prefix + key
     if name in FIELDS or name in _GROUPS or name in LISTINGS:
         return name
-    # Imported here because a file of identifiers needs no names, and the command must start fast.
+    # Imported lazily for fast startup: a file of identifiers needs no names.
     from supportable.evidence.names.keys import field_called
 
     return field_called(prefix, key)
@@ -270,7 +269,7 @@ def _product_beside(table: Node) -> dict[str, Value]:
 
 
 def _joined_release(group: str, table: Table) -> Iterator[tuple[Scalar, Node]]:
-    """Yield what a group says; a system whose name and release are written apart is one text: `{name: RHEL, release: 9.4}`."""
+    """Yield a group's entries, joining an operating system's name and release into one text: `{name: RHEL, release: 9.4}`."""
     if group not in _SYSTEMS or all(f"{group}.{key.text}" in FIELDS for key, _ in table.pairs):
         yield from table.pairs
         return
@@ -296,7 +295,7 @@ def _nearest(text: str, candidates: tuple[str, ...] | list[str], otherwise: str,
 
 
 def _nearest_field(key: str, candidates: list[str], prefix: str) -> str:
-    """Return the hint for a key that nobody knows: a field that is written nearly so, or else one that is called nearly so."""
+    """Return the hint for an unknown key: the closest field name, or else the field with the closest alias."""
     from supportable.evidence.names.keys import field_meant
 
     if not prefix and key.casefold() == "name":
@@ -306,7 +305,7 @@ def _nearest_field(key: str, candidates: list[str], prefix: str) -> str:
 
 
 def _is_null(node: Node) -> bool:
-    """Whether this is the `null` of YAML and JSON, which programs write for what they were not given."""
+    """Whether the node is a YAML or JSON `null`, which programs write for missing values."""
     return isinstance(node, Scalar) and node.text == "null" and not node.quoted
 
 

@@ -1,7 +1,7 @@
-"""`dmidecode` -> observations about one machine: whether it is virtual, under what, in which cloud, or else what hardware it is.
+"""Reads `dmidecode`: whether a machine is virtual, and its hypervisor, cloud or hardware.
 
-In: one output, whole or of some types; real samples are those of Red Hat Insights. Out: what the first System Information says, and the
-tags by which two clouds are known. An output without System Information (`dmidecode -t 9`) says nothing of this and is not read.
+The real samples are from Red Hat Insights. It uses the first System Information structure and the markers of Azure and AWS. Output without
+System Information (`dmidecode -t 9`) is reported as not read.
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ _AMAZON = "foreman_rh_cloud, cloud of a host by its BIOS version"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with a handle of the DMI table, or its System Information."""
+    """Match text with a handle of the DMI table, or its System Information."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the structures say; raise `UnreadableEvidence` when there is no System Information."""
+    """Yield the facts from the structures; raise `UnreadableEvidence` when there is no System Information."""
     section = ""
     values: dict[tuple[str, str], Told] = {}
     lines = lines_of(evidence, _AGAIN)

@@ -1,8 +1,7 @@
-"""Exchange version numbers -> release, service pack, update rollup, cumulative update, as far as a source says.
+"""Maps Exchange version numbers to release, service pack, update rollup and cumulative update.
 
-In: four numbers (`15.1.2375.7`, `15.01.2375.007`, `Version 15.1 (Build 2375.7)`). A build that no table names gives a release but
-no update: the next update is never taken for the last. A build from 30000 on is how the directory stores a serial number
-(`Version 15.1 (Build 31531.3)` is build 1531.3) and is not taken for a version here.
+It accepts `15.1.2375.7`, `15.01.2375.007` and `Version 15.1 (Build 2375.7)`. A build that is in no table gives a release but no update.
+Builds from 30000 on are Active Directory serial numbers (`Version 15.1 (Build 31531.3)` is build 1531.3) and are rejected.
 """
 
 from __future__ import annotations
@@ -77,31 +76,31 @@ class ExchangeBuild(NamedTuple):
 
     @property
     def release(self) -> str | None:
-        """The value of `workload.release`, `None` if no source places this version."""
+        """The value of `workload.release`, or `None` for an unknown version."""
         if self[:2] == (15, 2) and self.build >= _SUBSCRIPTION_EDITION_FROM:
             return "subscription-edition"
         return _RELEASES.get(self[:2])
 
     @property
     def cumulative_update(self) -> int | None:
-        """The cumulative update, 0 for the release itself; `None` for a build that no source names."""
+        """The cumulative update: 0 for the initial release, or `None` for an unknown build."""
         known = _CUMULATIVE_UPDATES.get(self.release or "", ())
         return known.index(self.build) if self.build in known and self not in _PREVIEWS else None
 
     @property
     def service_pack(self) -> int | None:
-        """The service pack of 2010 and before; cumulative updates took its place."""
+        """The service pack, for 2010 and earlier. Later releases have cumulative updates instead."""
         return self.minor if self[:2] in _UPDATE_ROLLUPS else _SERVICE_PACKS_OF_6.get(self[:3])
 
     @property
     def update_rollup(self) -> int | None:
-        """The update rollup of 2007 and 2010; `None` for the build of a service pack, which may hide rollups put on later."""
+        """The update rollup for 2007 and 2010. `None` for a service pack's own build number, which may hide later rollups."""
         known = _UPDATE_ROLLUPS.get(self[:2], ())
         return known.index(self.build) + 1 if self.build in known else None
 
 
 def exchange_build(text: str) -> ExchangeBuild | None:
-    """Return the version that `text` writes, `None` if it writes none.
+    """Parse an Exchange version, or return `None`.
 
     >>> str(exchange_build("15.01.2375.007"))
     '15.1.2375.7'

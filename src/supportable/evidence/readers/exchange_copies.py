@@ -1,7 +1,7 @@
-"""`Get-MailboxDatabaseCopyStatus` -> the availability group, its members, and how many copies its databases have.
+"""Extracts the availability group, its members and the number of database copies from `Get-MailboxDatabaseCopyStatus`.
 
-Each object is one copy, named `DATABASE\\SERVER`. Without arguments or with `-Server` the command shows one server, and with a name one
-database: neither says how many copies there are at most. With `*` it shows the organisation, which may have several groups.
+Each object is one copy. Without arguments or with `-Server`, the command shows one server, and with a name it shows one database; neither
+gives the maximum number of copies. With `*` it shows the organisation, which can have several groups.
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ _COMMAND = "Get-MailboxDatabaseCopyStatus"
 _ACTIVE = ("Mounted", "Dismounted", "Mounting", "Dismounting")
 _PASSIVE = ("Healthy", "Suspended", "FailedAndSuspended", "Seeding", "Resynchronizing", "DisconnectedAndHealthy")
 _MOUNTED = ("Mounted", "Healthy")
-"""What counts as mounted: active copies, and passive ones that replay."""
+"""The states that count as mounted: active copies, and passive copies that are replaying."""
 _ALL_DATABASES = (f"{_COMMAND}_*", f"{_COMMAND}.xml")
-"""How outputs are named that are known to show every database: after a prompt, and in a bundle."""
+"""The names of outputs that are known to cover every database: from a prompt, and in a bundle."""
 
 
 class _Copy(NamedTuple):
@@ -31,7 +31,7 @@ class _Copy(NamedTuple):
 
 
 def database_copies(things: Sequence[Thing]) -> Iterator[Observation]:
-    """Yield what the copies of one output say."""
+    """Yield the facts from the copies of one output."""
     named = [_copy(thing) for thing in things]
     copies = list({(copy.database, copy.server.casefold()): copy for copy in named if copy is not None}.values())
     if not copies:

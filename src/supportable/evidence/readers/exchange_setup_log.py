@@ -1,10 +1,9 @@
-"""ExchangeSetup.log -> observations about the machine that Exchange Setup ran on.
+"""Reads `ExchangeSetup.log`, to which every Setup run appends, and reports the latest value of each field per machine.
 
-In: one log, to which every run of Setup appends. Out: for each machine the last thing the log says about each field.
-Four things must not be believed: `Operating system version: ... 6.2.9200.0` is what Windows tells old programs,
-SmoOperatingSystemVersion is about the schema master, `Setup version` is what Setup was about to install (it is the
-installed build only once Setup says that it completed; a run that stopped half-way leaves the build unknown), and a run
-that only prepared the directory from a machine without Exchange is not about a machine that runs or shall run it.
+Four kinds of entries are misleading. `Operating system version: ... 6.2.9200.0` is the compatibility version that Windows reports to old
+programs. SmoOperatingSystemVersion describes the schema master. `Setup version` is the installed build only if Setup completed; an
+interrupted run leaves the build unknown. A run that only prepares Active Directory from a machine without Exchange does not describe an
+Exchange server.
 """
 
 from __future__ import annotations
@@ -33,18 +32,18 @@ _INSTALLED = re.compile(r"The locally installed version is ([0-9.]+)\.")
 _COMPLETED = re.compile(r"The Exchange Server setup operation completed successfully\.")
 _EVALUATED = re.compile(r'Evaluated \[Setting:(\w+)\] \[HasException:False\] \[Value:"([^"]*)"\] ')
 _SETTINGS = {"ClrReleaseNumber", "ComputerDomain", "DomainRole", "LocalComputerIsDomainController", "OSProductType", "WindowsBuild"}
-# From 6.2 on Windows may say this of any later release; before, programs are told what it is.
+# Only 6.0 and 6.1 are reliable: later Windows releases can all report 6.2.
 _SYSTEM = re.compile(r"Operating system version: Microsoft Windows NT (6\.[01]\.([0-9]{4}))(?:\.[0-9]{1,6})?(?: Service Pack ([0-9]))?\.")
 _ROLES = re.compile(r"The following roles are installed: ([A-Za-z ]+)")
 _TOOLS = "AdminToolsRole"
 _OF_FILES = ("workload.cumulative_update", "nodes.workload_build", "nodes.workload_release")
-# Preparing a directory, and removing, say nothing about which release is meant to run on this machine.
+# Preparing Active Directory and uninstalling do not show which release is meant to run on this machine.
 _MODES_THAT_INSTALL = {"install", "upgrade", "recoverserver"}
 
 
 @dataclass(slots=True)
 class _Run:
-    """What one run of Setup wrote: each entry with its line, the last one of its kind."""
+    """The entries of one Setup run: the last of each kind, with its line number."""
 
     version: tuple[ExchangeBuild, int] | None = None
     mode: str = ""
@@ -66,7 +65,7 @@ class _Setting:
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text whose beginning has a line by which Exchange Setup opens its log."""
+    """Match text whose beginning has a line by which Exchange Setup opens its log."""
     head = evidence.head
     if head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         head = head.replace(b"\0", b"")
@@ -85,7 +84,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     names = {run.server.partition(".")[0].casefold(): run.server for run in runs if run.server != THIS_MACHINE}
     states: dict[str, dict[str, list[_Setting]]] = {}
     for run in runs:
-        # A run that stopped before it wrote the name was on the only machine that the log names.
+        # Assume that a run which stopped before logging the server name was on the log's only machine.
         only = next(iter(names)) if len(names) == 1 else THIS_MACHINE
         state = states.setdefault(run.server.partition(".")[0].casefold() or only, {})
         for name in _overtaken(run):
@@ -109,7 +108,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
 def _lines(evidence: Evidence) -> list[str]:
     data = evidence.data
     if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        # Names of users may be in any code page; what is read here is ASCII, so a wrong letter elsewhere does no harm.
+        # User names can be in any code page. Only ASCII is needed here, so decoding errors are harmless.
         text = data.decode("utf-16", "replace")
     else:
         text = data.decode("utf-8-sig", "replace")
@@ -151,7 +150,7 @@ def _runs(lines: list[str]) -> list[_Run]:
         elif _COMPLETED.fullmatch(words):
             run.completed = number
         elif words.startswith("Evaluated"):
-            # The line is longer than those of a mail; brackets show where each part of it ends.
+            # Email wraps this long line, so also try it joined with the next two.
             found = _EVALUATED.match(words) or _EVALUATED.match(" ".join([words, *map(str.strip, lines[number : number + 2])]))
             if found is not None and found[1] in _SETTINGS:
                 run.settings[found[1]] = (found[2], number)
@@ -159,7 +158,7 @@ def _runs(lines: list[str]) -> list[_Run]:
 
 
 def _sayings(run: _Run) -> Iterator[tuple[str, _Setting]]:
-    """Yield each field that this run speaks of; a field twice where two of its settings do."""
+    """Yield the field values of one run. A field is yielded twice if two settings report it."""
     yield from _product(run)
     if run.mode == "" and run.prepares and run.installed is None:
         return
@@ -176,7 +175,7 @@ def _sayings(run: _Run) -> Iterator[tuple[str, _Setting]]:
     if local == "True":
         yield "nodes.domain_role", _Setting("domain-controller", line, "[Setting:LocalComputerIsDomainController]")
     domain, line = run.settings.get("ComputerDomain", ("", 0))
-    # Of a machine that stands alone it is the name of a workgroup: Setup asks Win32_ComputerSystem, as it does for DomainRole.
+    # On a stand-alone machine this is the workgroup name: Setup queries Win32_ComputerSystem, as it does for DomainRole.
     if DOMAIN_ROLES.get(int(role) if role.isdigit() else 0) in ("member-server", "domain-controller") and (words := plain_words(domain)):
         yield "nodes.domain", _Setting(words.casefold(), line, "[Setting:ComputerDomain]")
     number, line = run.settings.get("ClrReleaseNumber", ("", 0))
@@ -186,7 +185,7 @@ def _sayings(run: _Run) -> Iterator[tuple[str, _Setting]]:
 
 
 def _system(run: _Run) -> Iterator[tuple[str, _Setting]]:
-    """Yield what Windows it is; a client has the same build numbers, so a release needs something that only a server has."""
+    """Yield the Windows version. Clients have the same build numbers, so the release needs evidence that this is a server."""
     kind, _ = run.settings.get("OSProductType", ("", 0))
     written, line = run.settings.get("WindowsBuild", ("", 0))
     known, place = BUILDS.get(int(written)) if re.fullmatch("[0-9]{1,6}", written) else None, "[Setting:WindowsBuild]"
@@ -197,7 +196,7 @@ def _system(run: _Run) -> Iterator[tuple[str, _Setting]]:
         yield "nodes.os.service_pack", _Setting(int(pack), line, place)
     elif known is not None:
         yield "nodes.os.build", _Setting(known[0], line, place)
-    # Of Exchange only the management tools can be on a client ("Exchange 2013 system requirements", Operating system).
+    # Only the Exchange management tools can be installed on a client ("Exchange 2013 system requirements", Operating system).
     is_server = kind in (str(DOMAIN_CONTROLLER), str(SERVER)) or (run.roles is not None and run.roles[0] != {_TOOLS})
     if known is not None and is_server:
         yield "nodes.os.release", _Setting(known[1], line, place)
@@ -226,7 +225,7 @@ def _product(run: _Run) -> Iterator[tuple[str, _Setting]]:
 
 
 def _overtaken(run: _Run) -> tuple[str, ...]:
-    """Return the fields that earlier runs may have spoken of and that are not so, or not known, after this one."""
+    """Return the fields whose values from earlier runs this run invalidates."""
     if _removed(run):
         return ("workload.product", "workload.release", *_OF_FILES)
     return _OF_FILES if _may_have_changed_files(run) else ()

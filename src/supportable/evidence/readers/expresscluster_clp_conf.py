@@ -1,8 +1,7 @@
-"""clp.conf of NEC EXPRESSCLUSTER (CLUSTERPRO) -> observations about the cluster and its servers.
+"""Reads `clp.conf` of NEC EXPRESSCLUSTER (CLUSTERPRO): the cluster service, its name and the complete server list.
 
-In: the bytes of one file, in the encoding that it declares (Shift JIS, EUC-JP, GB 2312, UTF-8). Out: service, name, and
-the complete list of servers. The XML parser knows few of these encodings, so the text is decoded before it is parsed.
-Everything else in the file is skipped unread: mail addresses, accounts and passwords among it.
+The file is decoded before parsing, because the XML parser supports few of its encodings (Shift JIS, EUC-JP, GB 2312, UTF-8). All other
+content, including email addresses, accounts and passwords, is ignored.
 """
 
 from __future__ import annotations
@@ -36,7 +35,7 @@ _CODECS = {
 
 
 def recognises(evidence: Evidence) -> bool:
-    """An XML document `root` that opens with the section `all` of an EXPRESSCLUSTER configuration."""
+    """Match an XML document `root` that starts with the section `all` of an EXPRESSCLUSTER configuration."""
     return root_tag(evidence.head) == "root" and _SECTION.search(evidence.head) is not None
 
 
@@ -66,7 +65,7 @@ def _in_utf8(evidence: Evidence) -> Evidence:
     if codec is None:
         raise UnreadableEvidence(f"its encoding `{name}` is not supported", Place(evidence.name, 1), "save the file as UTF-8")
     if _WORD_IN_UTF_8.search(data) and data.decode("utf-8", "replace").encode() == data:
-        # Who pastes a text changes its encoding, and not what it declares.
+        # Pasting converts the text to UTF-8 but leaves the declared encoding unchanged.
         codec = "utf-8"
     try:
         return Evidence(evidence.name, data.decode(codec).encode("utf-8"))

@@ -1,10 +1,10 @@
-"""Objects of Windows' failover cluster cmdlets -> observations.
+"""Extracts facts from `Get-Cluster`, `Get-ClusterNode`, `-Quorum`, `-Resource`, `-Group` and `-SharedVolume` objects.
 
-In: what `Get-Cluster`, `Get-ClusterNode`, `-Quorum`, `-Resource`, `-Group` and `-SharedVolume` return, in any form. From documentation,
-no sample was at hand: the types of Microsoft's module FailoverClusters, as the stub of dsccommunity/FailoverClusterDsc lists them, and
-the pages of the cmdlets (learn.microsoft.com/powershell/module/failoverclusters).
-What one would get wrong: JSON has the number of a quorum type, and the types were others before Windows Server 2012 R2 (its
-`Majority` was then told apart by witness), so that a number alone decides nothing.
+No sample was available. The types follow the FailoverClusters module as listed in the stubs of dsccommunity/FailoverClusterDsc, and the
+cmdlet reference (learn.microsoft.com/powershell/module/failoverclusters).
+
+JSON has the quorum type as a number, and the types changed in Windows Server 2012 R2 (where `Majority` replaced one type per kind of
+witness), so the number alone does not determine the model.
 """
 
 from __future__ import annotations
@@ -32,10 +32,10 @@ FUNCTIONAL_LEVELS = {
     "8": "windows-server-2012-r2", "9": "windows-server-2016", "10": "windows-server-2019", "11": "windows-server-2022",
     "12": "windows-server-2025",
 }  # fmt: skip
-"""What `ClusterFunctionalLevel` stands for."""
+"""The release for each `ClusterFunctionalLevel`."""
 
 WORKGROUP = {"Dns": True, "ActiveDirectoryAndDns": False}
-"""What `AdministrativeAccessPoint` says of a cluster: whether it was made without Active Directory."""
+"""Whether the cluster was created without Active Directory, by `AdministrativeAccessPoint`."""
 
 _SETTINGS: tuple[tuple[str, str, Mapping[str, Value]], ...] = (
     ("cluster.functional_level", "ClusterFunctionalLevel", FUNCTIONAL_LEVELS),
@@ -43,9 +43,9 @@ _SETTINGS: tuple[tuple[str, str, Mapping[str, Value]], ...] = (
     ("cluster.storage_spaces_direct", "S2DEnabled", {"0": False, "1": True}),
 )
 _ONLINE = ("Online", "2", "")
-"""The state of a resource that runs: by name, as JSON numbers it, and where it is not shown."""
+"""The states of a running resource: by name, as a JSON number, or not shown."""
 
-# What Windows calls a witness that nobody renamed; a printed table has only this name.
+# The default witness names. A printed table shows only the name, not the type.
 _DEFAULT_NAMES = (
     (re.compile(r"File Share Witness(?: \(.*\))?"), "File Share Witness"),
     (re.compile(r"Cloud Witness"), "Cloud Witness"),
@@ -59,11 +59,11 @@ _WITNESSES: Mapping[str, str | _Absent] = {
     "node-and-file-share-majority": "file-share",
     "node-and-disk-majority": "disk",
 }
-"""What votes beside the nodes, by the type of the resource or else by the quorum model."""
+"""The kind of witness, by resource type or else by quorum model."""
 
 
 def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
-    """Yield what the objects of one output say, by kind."""
+    """Yield the facts from the objects of one output, by kind."""
     first = min((thing for kind in _KINDS for thing in objects[kind]), key=lambda thing: thing.line, default=None)
     if first is not None:
         yield observed("cluster.service", "mscs", first, "objects of the failover cluster cmdlets")
@@ -72,7 +72,7 @@ def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
     nodes = [name for node in objects["node"] if (name := node.get("Name") or node.get("NodeName")) is not None]
     names = tuple(dict.fromkeys(machine_name(name.text) for name in nodes))
     if nodes:
-        # One node alone may have been asked for by its name.
+        # A single node may have been selected by name.
         whole = len(names) > 1 and len(nodes) == len(objects["node"])
         yield from nodes_named(names, Source(nodes[0].file, nodes[0].line, "Get-ClusterNode"), whole=whole)
     for quorum in objects["quorum"]:
@@ -90,7 +90,7 @@ def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
 
 
 def _translated(field: str, value: Value, thing: Thing, command: str, name: str) -> Observation:
-    """Return the observation that one property stands for."""
+    """Return the observation for one property, with its original text."""
     return observed(field, value, thing.get(name) or thing, f"{command} {name}")._replace(written=thing.word(name))
 
 
@@ -126,7 +126,7 @@ def _quorum(quorum: Thing) -> Iterator[Observation]:
 
 
 def _witness_type(quorum: Thing) -> str:
-    """Return the type of the resource that votes, from its name where only that was printed."""
+    """Return the witness's resource type, inferring it from the name if only that was printed."""
     witness, name = quorum.get("QuorumResource"), quorum.word("QuorumResource")
     own = witness.word("ResourceType") if witness is not None else ""
     return own or next((kind for form, kind in _DEFAULT_NAMES if form.fullmatch(name)), "")
@@ -146,7 +146,7 @@ def _resource(resource: Thing) -> Iterator[Observation]:
 
 
 def _failback(groups: Sequence[Thing]) -> Iterator[Observation]:
-    """Yield whether any group returns by itself; that none does only of a list that has the cluster's own group, so nobody filtered it."""
+    """Yield whether any group fails back automatically. "No" requires an unfiltered list, indicated by the core cluster group."""
     given = [found for group in groups if (found := group.get("AutoFailbackType")) is not None]
     returning = [setting for setting in given if setting.text == "1"]
     if returning:

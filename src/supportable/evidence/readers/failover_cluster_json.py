@@ -1,7 +1,7 @@
-"""`ConvertTo-Json` of the cmdlets that are read in other forms -> the same observations.
+"""Reads `ConvertTo-Json` output of all supported PowerShell cmdlets, in UTF-8 or UTF-16.
 
-In: JSON of one command, an object or a list of them, in UTF-8 or UTF-16; or of several under names of one's own. Objects are known by
-their properties (`powershell_kinds`); no sample was at hand. The reader keeps the name that it had when it read the cluster cmdlets only.
+The document can be an object, a list, or several results under arbitrary keys. Objects are identified by their properties
+(`powershell_kinds`). No sample was available. The reader's name appears in reports and is kept for compatibility.
 """
 
 from __future__ import annotations
@@ -18,31 +18,31 @@ from supportable.files.yaml_nodes import Items, Node, Table
 
 # Names of properties begin with a capital, which keeps out most JSON of other programs.
 _KEY = re.compile(r'"([A-Z]\w{1,60})"\s{0,4}:')
-# An object of the cluster cmdlets holds others, so its own name may stand beyond the beginning of the file.
+# Cluster objects contain nested objects, so their identifying properties may lie beyond the start of the file.
 _EARLY = {"QuorumResource", "NodeWeight", "AutoFailbackType", "OwnerGroup"}
 
 
 def recognises(evidence: Evidence) -> bool:
-    """JSON with properties that only objects of these cmdlets have."""
+    """Match JSON with properties that only objects of these cmdlets have."""
     head = plain(evidence.head)
     names = set(_KEY.findall(head.decode("latin-1"))) if opens_object(head) else set()
     return kind_of_properties(names) is not None or not names.isdisjoint(_EARLY)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the objects say; raise `UnreadableEvidence` when it is not JSON."""
+    """Yield the facts from the objects; raise `UnreadableEvidence` for invalid JSON."""
     return said_by(evidence, _document, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
 
 
 def _document(tree: Node, file: str) -> Iterator[Found]:
-    # Imported here because most files that this reader is asked about are of another format.
+    # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell_facts import observed_objects
 
     return observed_objects(_objects(tree, file))
 
 
 def _objects(tree: Node, file: str) -> Iterator[tuple[str, Thing]]:
-    """Yield the objects of a document: itself, those of a list, and those that stand under names of the document."""
+    """Yield the objects in a document: the root, list items, and values under its keys."""
     waiting: list[Node] = [tree]
     for depth in range(3):
         level, waiting = waiting, []

@@ -1,6 +1,6 @@
-"""The resources of a CIB -> the members that a fencing device names in `pcmk_host_list` or `pcmk_host_map`.
+"""Finds the members that a CIB's fencing devices cover in `pcmk_host_list` or `pcmk_host_map`.
 
-Of a node that none names nothing follows: a device without a list is asked by Pacemaker which machines it can fence.
+Nothing is inferred for other nodes, because Pacemaker queries a device without a list for the machines it can fence.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.xml import Element
 from supportable.facts.fact import Observation, Source
 
-# It waits for a crash dump, and switches nothing off.
+# This agent only waits for a crash dump and does not power anything off.
 _ONLY_WAITS = "fence_kdump"
 
 

@@ -1,8 +1,7 @@
-"""The agent of a fencing device -> whether it takes a node out at all, for the readers that count fencing devices.
+"""Decides which fencing agents count as real fencing devices.
 
-In: the name of an agent as Pacemaker writes it, without `stonith:`. Out: whether it counts. Some only pretend, or are for tests by
-their makers' own words, so that a cluster that has no other device has none; each is here with who says so. An agent that is not in the
-table counts: nobody but its maker knows what it does.
+Dummy agents, and agents that their authors describe as for testing only, do not count; each is listed with its source. All other agents
+count. Names are as Pacemaker writes them, without `stonith:`.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ _NOT_FOR_PRODUCTION = {
     "ssh": "lib/plugins/stonith/ssh.c of cluster-glue",
     # doc/crm_fencing.txt: checks for a dump that is being written, "in concert with another, real, fencing device".
     "external/kdumpcheck": "doc/crm_fencing.txt of Pacemaker",
-    # fence_dummy(8) of fence-agents: it notes in a file what it was asked.
+    # fence_dummy(8) of fence-agents: it only records requests in a file.
     "fence_dummy": "fence_dummy(8)",
 }
 
@@ -31,7 +30,7 @@ def fences(agent: str | None) -> bool:
 
 
 def counted(agents: list[str | None]) -> tuple[int, str]:
-    """Return how many devices count, and what to say of those that do not.
+    """Return the number of real devices, and a note on those excluded.
 
     >>> counted(["fence_xvm", "null", "null"])
     (1, ', excluding 2 for testing only')

@@ -1,7 +1,7 @@
-"""Reads Galera's settings in `my.cnf` or `galera.cnf`, and gives the meaning of its status variables.
+"""Reads Galera settings in `my.cnf` or `galera.cnf`, and interprets Galera's status variables.
 
-No sample may be kept here; the forms are those of files and outputs quoted in public. MariaDB, MySQL and Percona all run Galera, so nothing
-here names the product.
+No sample can be redistributed; the formats follow published examples. MariaDB, MySQL and Percona all use Galera, so the product is not
+inferred.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ COLUMNS = {
     "nodename": r"[\w.-]{1,255}",
     "nodeincomingaddress": r"[\w.:\[\]-]{1,255}",
 }
-"""The status variables and the columns of `mysql.wsrep_cluster_members` that are read, with the forms of their values."""
+"""The status variables and the columns of `mysql.wsrep_cluster_members` that are read, with the patterns of their values."""
 
 _SETTING = re.compile(r"""\s*(?:loose[-_])?(wsrep[\w-]{1,60})\s*=\s*(?:"([^"]*)"|'([^']*)'|([^#"']*))\s*(?:#.*)?""")
 _OPENS = re.compile(rb"^[ \t]{0,40}(?:loose[-_])?wsrep[-_](?:on|provider|cluster[-_](?:address|name))[ \t]{0,40}=", re.MULTILINE)
@@ -36,7 +36,7 @@ _NO_ADDRESS = ("auto", "unspecified", "0.0.0.0")  # noqa: S104 - a value that is
 
 
 def _hosts(addresses: Sequence[str]) -> list[str]:
-    """Return the machine of each address, nothing for one that names none. Several servers on one machine keep their ports."""
+    """Return the host of each address, or an empty string if it has none. Several servers on one host keep their ports."""
     hosts = [machine_name(address.partition(":")[0]) for address in addresses]
     hosts = ["" if host.lower() in _NO_ADDRESS else host for host in hosts]
     if len(set(hosts)) == len(hosts):
@@ -59,7 +59,10 @@ def _cluster(row: Row, sign: Cell, file: str) -> Iterator[Observation]:
 
 
 def _configured_nodes(row: Row, file: str) -> Iterator[Observation | Listed]:
-    """Yield the nodes of `gcomm://`. It may leave out this node: it is complete with it, or with three if its address is not set."""
+    """Yield the nodes in `gcomm://`, which may omit the local node.
+
+    The list is treated as complete if it includes this node, or if it has at least three entries and this node's address is not set.
+    """
     cell = row["wsrepclusteraddress"]
     hosts = _hosts([address.strip() for address in cell.text.removeprefix("gcomm://").partition("?")[0].split(",")])
     own = [row[title].text.partition(":")[0] for title in ("wsrepnodeaddress", "wsrepnodename") if title in row]
@@ -89,7 +92,7 @@ def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation |
         yield Observation("workload.topology", "galera-cluster", source)
         names = [machine_name(row["nodename"].text) if "nodename" in row else "" for row in result.rows if "nodeincomingaddress" in row]
         yield from nodes_named(names, source, whole=result.whole and len(set(names)) == len(names))
-    # One server's variables are spread over several results; a variable that comes again is another server's, or of another time.
+    # One server's variables can span several results. A repeated variable belongs to another server or another time.
     servers: list[Row] = [{}]
     for row in (row for result in results for row in result.rows):
         variables = {title: cell for title, cell in row.items() if title.startswith("wsrep")}
@@ -110,7 +113,7 @@ def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation |
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that sets one of Galera's main options."""
+    """Match text that sets one of Galera's main options."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 

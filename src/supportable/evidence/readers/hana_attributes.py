@@ -1,6 +1,6 @@
-"""Reads the table of hosts that `SAPHanaSR-showAttr` prints: the nodes, their sites and their versions of SAP HANA.
+"""Reads the host table of `SAPHanaSR-showAttr`: the nodes, their SAP HANA versions, and the replication topology.
 
-No sample may be kept here; the form is that of outputs quoted in public. The table shows the attributes of Pacemaker's nodes.
+No sample can be redistributed; the format follows published examples. The table shows Pacemaker node attributes.
 """
 
 from __future__ import annotations
@@ -25,12 +25,12 @@ _AGAIN = "run `SAPHanaSR-showAttr` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the titles of the table of hosts."""
+    """Match text with the headers of the table of hosts."""
     return _TITLES.search(plain(evidence.head).decode("utf-8", "replace")) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield the hosts with their versions, and the topology: scale-out has hosts that are only workers, scale-up two hosts in all."""
+    """Yield the hosts, their versions and the topology. Scale-out has worker-only hosts, and scale-up has exactly two hosts."""
     lines = lines_of(evidence, _AGAIN)
     first = next((number for number, line in enumerate(lines, 1) if _TITLES.match(line)), None)
     if first is None:
@@ -54,7 +54,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
             understanding.doubt(number)
             whole = False
     yield from server_facts(servers)
-    # Replication takes two hosts, so a table with one was cut.
+    # Replication needs two hosts, so a table with one is truncated.
     yield from nodes_named(hosts, source, whole=whole and len(hosts) > 1)
     if any(_WORKER.search(line) for line in lines[first:]):
         yield Observation("workload.topology", "scale-out-system-replication", source)

@@ -1,4 +1,4 @@
-"""One result of the Exchange Health Checker, as it exports it -> what the objects inside it say about the server it looked at."""
+"""Extracts the facts about one server from an exported Exchange Health Checker result."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from supportable.facts.fact import Observation
 
 
 def health_checker(result: Thing) -> Iterator[Observation]:
-    """Yield what one result of the Exchange Health Checker says about the one server it looked at."""
+    """Yield the facts of one Health Checker result."""
     named = result.get("ServerName")
     server = result.at("ExchangeInformation", "GetExchangeServer")
     machine = machine_name(named.text if named is not None else None, server_name(server) if server is not None else None)

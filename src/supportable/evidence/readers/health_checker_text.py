@@ -1,8 +1,7 @@
-"""The text that the Exchange Health Checker prints and writes beside its XML -> observations about one server.
+"""Reads the text report of the Exchange Health Checker (`HealthChecker-SERVER-TIME.txt`).
 
-In: one text (`HealthChecker-SERVER-TIME.txt`). No sample was at hand; titles and sections are those of the script (microsoft/CSS-Exchange,
-Diagnostics/HealthChecker/Analyzer). Out: what the XML says too, as far as the text has it. `Physical` also stands for hypervisors that the
-script does not know (Get-ServerType.ps1), so that only manufacturer and model tell.
+No sample was available; labels and sections follow the script (microsoft/CSS-Exchange, Diagnostics/HealthChecker/Analyzer). The script also
+reports unknown hypervisors as `Physical` (Get-ServerType.ps1), so the manufacturer and model decide that instead.
 """
 
 from __future__ import annotations
@@ -34,7 +33,7 @@ _AGAIN = "use the .xml file that the Health Checker wrote to the same folder"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the name and version of the script, or with one of its own headings."""
+    """Match text with the name and version of the script, or with one of its own headings."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
@@ -42,7 +41,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield what the lines say of the server that they name."""
     values: dict[tuple[str, str], Told] = {}
     lines = lines_of(evidence, _AGAIN)
-    # What stands above the first heading has lost its own; a name is the server's only with the line that follows it there.
+    # Assume that lines before the first heading belong to the first section. There, `Name` counts only if `Generation Time` follows it.
     section = _EXCHANGE
     headed = False
     for number, line in enumerate(lines, 1):

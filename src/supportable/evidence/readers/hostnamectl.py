@@ -1,7 +1,7 @@
-"""`hostnamectl` -> observations about one machine: its name, operating system, architecture, hypervisor or hardware.
+"""Reads English `hostnamectl` output: host name, operating system, architecture, and hypervisor or hardware.
 
-In: one output, in English; the form is that of hostnamectl(1) and of outputs that public pages quote, no sample was at hand. Out: what
-its lines say. A line `Virtualization` that is not there says nothing: older versions and containers leave it out too.
+No sample was available; the format follows hostnamectl(1) and published examples. A missing `Virtualization` line does not mean physical,
+because older versions and containers also omit it.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _BEGINS = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with one of the lines that only this command prints."""
+    """Match text with one of the lines that only this command prints."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 

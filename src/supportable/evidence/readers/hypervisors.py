@@ -1,9 +1,7 @@
-"""Manufacturer and model of a machine, as its firmware tells them -> whether it is virtual, under what, and else what hardware it is.
+"""Classifies a machine from its firmware's manufacturer and model (SMBIOS type 1, Win32_ComputerSystem, /sys/class/dmi/id).
 
-In: the two texts (SMBIOS type 1, Win32_ComputerSystem, /sys/class/dmi/id), each with where it stands; one may be missing. Out:
-observations. A virtual machine's manufacturer is not its hardware, so that nothing is said of hardware then; and some, as Microsoft,
-make machines as well as a hypervisor, so that their name without a model says nothing. A machine is physical where a known maker
-of servers names its model.
+Either value can be missing. No hardware facts are reported for a virtual machine. Vendors such as Microsoft make both hardware and a
+hypervisor, so their name without a model is ignored. A machine is physical if it has a model from a known server manufacturer.
 """
 
 from __future__ import annotations
@@ -15,9 +13,8 @@ from typing import NamedTuple
 from supportable.evidence.readers.machines import plain_words
 from supportable.facts.fact import Observation, Source
 
-# Beginnings of the manufacturer or model that a hypervisor gives its machines: systemd, src/basic/virt.c, table of DMI
-# vendors; `rhev` and `ovirt` as in Salt's and Facter's grains of virtual machines (productname -> kvm). A name without a
-# hypervisor is a virtual machine whose hypervisor the name does not tell.
+# Manufacturer or model prefixes that hypervisors give their guests, from the DMI vendor table in systemd's src/basic/virt.c; `rhev` and
+# `ovirt` map to KVM, as in Salt and Facter. `None` means a virtual machine with an unknown hypervisor.
 _VIRTUAL = (
     ("vmware", "vmware"),
     ("vmw", "vmware"),
@@ -32,7 +29,7 @@ _VIRTUAL = (
     ("hyper-v", "hyper-v"),
     # The model of Nutanix' virtual machines (Facter, windows/virtualization.rb; Ansible, facts/virtual/linux.py).
     ("ahv", "nutanix-ahv"),
-    # Ansible takes Google's machines for guests of KVM (facts/virtual/linux.py, KVM_SYS_VENDORS).
+    # Ansible treats Google's machines as KVM guests (facts/virtual/linux.py, KVM_SYS_VENDORS).
     ("google compute engine", "kvm"),
     ("parallels", "other"),
     ("bochs", "other"),
@@ -41,7 +38,7 @@ _VIRTUAL = (
     ("openstack", None),
     ("amazon ec2", None),
     ("alibaba cloud ecs", None),
-    # What QEMU calls its machines, and DigitalOcean its own, in outputs of hostnamectl that public pages quote.
+    # The names of QEMU and DigitalOcean machines in published hostnamectl output.
     ("standard pc (", None),
     ("digitalocean", None),
     ("droplet", None),
@@ -49,7 +46,7 @@ _VIRTUAL = (
 # The product of a machine of Amazon EC2 is the type of its instance, and ends with `.metal` where the machine is not virtual
 # (systemd, src/basic/virt.c).
 _INSTANCE = re.compile(r"[a-z0-9-]{2,30}\.(?:nano|micro|small|medium|[0-9]{0,3}x?large)")
-# They make no machines, or virtual ones too: their name without a model says nothing.
+# These vendors make no hardware, or also provide virtual machines, so their name without a model is ignored.
 _NO_HARDWARE_ALONE = ("microsoft", "red hat", "google", "alibaba cloud", "nutanix", "openstack")
 # Clouds name themselves: cloud-init, tools/ds-identify (OpenStack, Google, Alibaba); systemd, src/basic/virt.c (Amazon EC2).
 _CLOUDS = (
@@ -58,7 +55,7 @@ _CLOUDS = (
     ("alibaba cloud", "alibaba-cloud"),
     ("openstack", "openstack"),
 )
-# As the servers in linuxhw/DMI (a collection of outputs of dmidecode) name their makers. Left out are those that also run clouds.
+# Manufacturer names of the servers in linuxhw/DMI, a collection of dmidecode output. Vendors that also run clouds are omitted.
 _SERVER_MAKERS = (
     "cisco systems inc", "cisco systems inc.", "dell", "dell computer corporation", "dell inc.", "fujitsu", "fujitsu siemens",
     "hewlett packard", "hp", "hpe", "lenovo", "nec", "supermicro",
@@ -72,14 +69,14 @@ _PLACEHOLDERS = re.compile(
     re.IGNORECASE,
 )
 _NUMBERED = re.compile(r"\s*(?:[0-9]{1,6}[:.)]?(?:\s{2,}|\t)|[0-9]{4}-[0-9]{2}-[0-9]{2}[T ])")
-"""What a copied line has before it: its number, or a time."""
+"""A line number or timestamp at the start of a pasted line."""
 _NOT_VIRTUAL = ".metal"
-# What Microsoft's virtual machines call themselves, beside `Microsoft Corporation`.
+# The model of Microsoft's virtual machines, whose manufacturer is `Microsoft Corporation`.
 _OF_MICROSOFT = "virtual machine"
 
 
 class Told(NamedTuple):
-    """A text of the firmware, and where it stands."""
+    """A text value from the evidence, with its source."""
 
     text: str
     source: Source
@@ -107,14 +104,14 @@ def machine_kind(vendor: Told | None, model: Told | None, item: str) -> Iterator
 
 
 def cloud_of_chassis(tag: Told | None, item: str) -> Iterator[Observation]:
-    """Yield the cloud that the asset tag of the chassis names; on other machines it is a number of their owner's."""
+    """Yield the cloud that the chassis asset tag identifies. Other tags are owner-assigned and are ignored."""
     if tag is not None and tag.text == AZURE_CHASSIS:
         named = "cloud-init, sources/azure/identity.py"
         yield Observation(field="nodes.cloud", value="azure", source=tag.source, item=item, written=tag.text, named_by=named)
 
 
 def vsphere_version(version: str) -> str:
-    """Return the version of a host as the policies write it. Before 7.0 its third number is 0 with every update, so it says nothing.
+    """Return a host version as policies write it. Before 7.0, the third number is always 0 and is dropped.
 
     >>> vsphere_version("6.7.0"), vsphere_version("8.0.3")
     ('6.7', '8.0.3')
@@ -123,7 +120,7 @@ def vsphere_version(version: str) -> str:
 
 
 def virtual_machine(vendor: str, model: str) -> str | None:
-    """Return the hypervisor, `""` for an unnamed one, `None` if nothing says that the machine is virtual; both texts in lower case.
+    """Return the hypervisor, `""` if it is unknown, or `None` if nothing indicates a virtual machine. Pass lower-case text.
 
     >>> virtual_machine("qemu", "kvm"), virtual_machine("amazon ec2", "m5.metal")
     ('kvm', None)
@@ -134,7 +131,7 @@ def virtual_machine(vendor: str, model: str) -> str | None:
         return None
     if _INSTANCE.fullmatch(model):
         return ""
-    # The model first: it tells KVM where the manufacturer says only QEMU (systemd, src/basic/virt.c).
+    # Check the model first: it can show KVM when the manufacturer is only QEMU (systemd, src/basic/virt.c).
     for text in (model, vendor):
         for beginning, hypervisor in _VIRTUAL:
             if text.startswith(beginning):

@@ -1,8 +1,4 @@
-"""JSON bytes -> plain nodes with line numbers, for the readers of JSON formats.
-
-In: UTF-8, or UTF-16 with its mark, as PowerShell writes it. Out: the tree, or
-`UnreadableEvidence` with the line for anything that is not one JSON document.
-"""
+"""Parses JSON (UTF-8, or UTF-16 with a byte-order mark) into nodes with line numbers, for the readers of JSON formats."""
 
 from __future__ import annotations
 
@@ -16,12 +12,12 @@ from supportable.evidence.readers.understood import of_a_part
 from supportable.files.strict_yaml import DEPTH_MAX, read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
-# What YAML takes for the end of a line and JSON does not, so that lines are counted as everybody counts them.
+# Characters that are line breaks in YAML but not in JSON. They are replaced to keep line numbers correct.
 _BREAKS = re.compile(rb"\r|\xc2\x85|\xe2\x80[\xa8\xa9]")
 
 
 def opens_object(head: bytes) -> bool:
-    """Whether a text, already plain, begins as a JSON object or a list."""
+    """Whether UTF-8 text starts like a JSON object or array."""
     return head.lstrip()[:1] in (b"{", b"[")
 
 
@@ -32,14 +28,14 @@ def read_json(evidence: Evidence, again: str) -> Node:
     if tree is None or problems:
         first = problems[0] if problems else None
         place = first.place if first is not None and first.place is not None else Place(evidence.name, 1)
-        # A text that breaks off is said to do so on the line after its last.
+        # The parser reports truncation on the line after the last one.
         line = min(place.line or 1, data.count(b"\n") + (not data.endswith(b"\n")) or 1)
         raise UnreadableEvidence(first.message if first is not None else "it is empty", Place(evidence.name, line), again)
     return tree
 
 
 def said_by(evidence: Evidence, says: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
-    """Yield what a document `says`; of one that breaks off what its beginning proves, and then raise as `read_json` does."""
+    """Yield the findings of `says` for a document. If it is truncated, yield what its start proves, then raise like `read_json`."""
     try:
         tree = read_json(evidence, again)
     except UnreadableEvidence:
@@ -51,7 +47,7 @@ def said_by(evidence: Evidence, says: Callable[[Node, str], Iterable[Found]], *,
 
 
 def _closed(data: bytes) -> bytes:
-    """Return JSON up to the last value that is known to have ended, with the brackets that are open there closed.
+    """Cut JSON after the last complete value and close the open brackets.
 
     >>> _closed(b'[{"a": "x,]", "b": 12')
     b'[{"a": "x,]"}]'
@@ -71,20 +67,20 @@ def _closed(data: bytes) -> bytes:
 
 
 def at(node: Node | None, *path: str) -> Node | None:
-    """Return what stands down this path of keys, `None` if one is missing."""
+    """Return the node at this key path, or `None` if a key is missing."""
     for key in path:
         node = node.get(key) if isinstance(node, Table) else None
     return node
 
 
 def scalar(node: Node | None, *path: str) -> Scalar | None:
-    """Return the value down this path, `None` for a group, a list, `null` or nothing."""
+    """Return the scalar at this key path, or `None` for a mapping, a list, `null` or a missing key."""
     found = at(node, *path)
     return found if isinstance(found, Scalar) and (found.quoted or found.text != "null") else None
 
 
 def is_null(node: Node | None, *path: str) -> bool:
-    """Whether `null` stands there: the key is given, and there is nothing."""
+    """Whether the key path exists and its value is `null`."""
     found = at(node, *path)
     return isinstance(found, Scalar) and not found.quoted and found.text == "null"
 

@@ -1,8 +1,7 @@
-"""`lcdstatus` of SIOS LifeKeeper -> observations about the cluster service and its machines.
+"""Reads SIOS LifeKeeper's `lcdstatus` (detailed, `-q` or `-e`): the cluster service and its machines.
 
-In: one output, detailed, `-q` or `-e`; from the vendor's documentation, "Detailed Status Display" and "Short Status Display"
-(docs.us.sios.com), no sample was at hand. Out: the service; from the detailed form the machines that LifeKeeper knows. The short
-forms show only machines with resources or communication paths, so they give no complete list.
+No sample was available; the format follows "Detailed Status Display" and "Short Status Display" (docs.us.sios.com). The short formats show
+only machines with resources or communication paths, so only the detailed one gives a complete list.
 """
 
 from __future__ import annotations
@@ -27,13 +26,13 @@ _MACHINE = re.compile(r'machine=(\S{1,255}) state="?([A-Z]{2,20})"?')
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the titles of the columns, or with a sentence of the detailed form."""
+    """Match text with the headers of the columns, or with a sentence of the detailed form."""
     head = plain(evidence.head)
     return _SHORT.search(head) is not None or _DETAILED.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the output says; raise `UnreadableEvidence` when it is not text."""
+    """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
     head = [number for number, line in enumerate(lines, 1) if _SHORT.match(line.encode()) or _DETAILED.match(line.encode())]
     yield Observation("cluster.service", "lifekeeper", Source(evidence.name, head[0] if head else 1, "lcdstatus"))
@@ -53,7 +52,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     for number, line in enumerate(lines[opened:], opened + 1):
         found = _MACHINE.fullmatch(line.strip())
         if found is None and line.strip():
-            # The title that follows the machines shows that the list did not break off.
+            # A heading after the machines shows that the list is not truncated.
             whole = understanding.of([(number, line)], _AFTER)
             break
         if found is not None:

@@ -1,7 +1,6 @@
-"""What a Linux system calls itself in a sentence -> release, service pack or minor release, architecture.
+"""Maps Linux distribution names and ids to a release with its service pack or minor release, and processor names to architectures.
 
-In: `PRETTY_NAME` of os-release, a line of `redhat-release`, the distribution of a package; the names that `uname -m` and systemd give to
-processors. Out: observations about the machine; nothing for any other distribution.
+The names come from `PRETTY_NAME` in os-release, `redhat-release`, or a package's distribution. Unknown distributions give no facts.
 """
 
 from __future__ import annotations
@@ -24,17 +23,17 @@ DISTRIBUTIONS = {
     "RedHat": "rhel", "SLES": "sles", "SLES_SAP": "sles_sap", "OracleLinux": "ol", "Ubuntu": "ubuntu",
     "Rocky": "rocky", "AlmaLinux": "almalinux", "CentOS": "centos", "Debian": "debian",
 }  # fmt: skip
-"""What Ansible and Facter call a distribution -> its ID in os-release."""
+"""The os-release ID for each distribution name in Ansible and Facter."""
 # What `uname -m` prints, and what systemd calls the same (hostnamectl).
 ARCHITECTURES = {
     "x86_64": "x64", "x86-64": "x64", "i386": "x86", "i586": "x86", "i686": "x86", "x86": "x86", "ia64": "itanium",
     "aarch64": "arm64", "arm64": "arm64", "ppc64le": "ppc64le", "ppc64-le": "ppc64le", "s390x": "s390x",
 }  # fmt: skip
-"""Name of a processor -> value of `nodes.os.architecture`."""
+"""The value of `nodes.os.architecture` for each processor name."""
 
 
 def release_in_words(words: str, source: Source, item: str, *, with_pack: bool) -> Iterator[Observation]:
-    """Yield what the words tell; without `with_pack` only the release, for words that another release may have written."""
+    """Yield the facts in a distribution's name. Disable `with_pack` if the name may come from another service pack."""
     if community := _COMMUNITY.fullmatch(words):
         version = community[2] if with_pack else community[2].partition(".")[0]
         yield from release_of(community[1].lower(), version, source, item, called=words)
@@ -55,9 +54,9 @@ def release_in_words(words: str, source: Source, item: str, *, with_pack: bool) 
 
 
 def release_of(identity: str, version: str, source: Source, item: str, *, called: str = "") -> Iterator[Observation]:
-    """Yield the release that an ID and a VERSION_ID stand for, with its service pack or minor release.
+    """Yield the release for an ID and VERSION_ID, with its service pack or minor release.
 
-    `called` is the system's name in words. Its first two tell systems apart that share ID and version (CentOS Linux and CentOS Stream 8).
+    `called` is the display name. Its first two words distinguish systems with the same ID and version (CentOS Linux and CentOS Stream 8).
     """
     numbers = re.fullmatch(r"([0-9]{1,3})(?:\.([0-9]{1,2}))?(?:\.[0-9.]{1,20})?", version)
     if numbers is None:

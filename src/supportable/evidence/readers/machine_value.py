@@ -1,10 +1,9 @@
-"""One value of one machine, alone in a file -> what it says.
+"""Reads small files with one value about a machine.
 
-In: a file of one line or a few: `systemd-detect-virt`, `virt-what`, `hostname`, `uname -a`, `/etc/redhat-release`, and values of
-/sys/class/dmi/id (`sys_vendor`, `product_name`, `bios_vendor` and so on). A line of `uname` or `redhat-release` tells what it is; the
-others do not (`none`, `kvm`, `Dell Inc.`), so their file must have the name of the command or of the file it was. `virt-what` that
-printed nothing says nothing: the machine is physical, or under something that `virt-what` does not know (virt-what(1)). The forms are
-those of the manuals; no sample was at hand.
+These are the output of `systemd-detect-virt`, `virt-what`, `hostname` and `uname -a`, `/etc/redhat-release`, and files in
+/sys/class/dmi/id. `uname` and `redhat-release` are recognised by content. The others (`none`, `kvm`, `Dell Inc.`) need the original command
+or file name. Empty `virt-what` output is inconclusive: the machine is physical or has an unknown hypervisor (virt-what(1)). No sample was
+available; the formats follow the manuals.
 """
 
 from __future__ import annotations
@@ -36,7 +35,7 @@ _WORD = re.compile(r"[A-Za-z0-9_.-]{1,255}")
 
 
 def recognises(evidence: Evidence) -> bool:
-    """A short text whose line tells what it is, or whose file has a name that does."""
+    """Match short text that is identified by its content or by its file name."""
     if not 0 < len(evidence.data) <= _LONGEST:
         return False
     text = plain(evidence.data).decode("utf-8", "replace").strip()
@@ -76,18 +75,18 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _wrapped_uname(lines: list[str]) -> re.Match[str] | None:
-    """The line is longer than those of a mail; its last word shows that the second is the rest of it."""
+    """Match `uname -a` output that email wrapped onto two lines, recognised by its last word."""
     return _UNAME.fullmatch(" ".join(line.strip() for line in lines)) if len(lines) == 2 and lines[1].endswith("GNU/Linux") else None
 
 
 def _firmware(part: str, value: Told) -> Iterator[Observation]:
-    """Yield what one value of the firmware says; of its versions and dates only what names a cloud or a hypervisor."""
+    """Yield the facts from one DMI value. Versions are used only if they identify a hypervisor."""
     if part == "sys_vendor":
         yield from machine_kind(value, None, THIS_MACHINE)
     elif part == "product_name":
         yield from machine_kind(None, value, THIS_MACHINE)
     elif part in ("bios_vendor", "board_vendor"):
-        # Another product may have written it (`Bochs` under KVM), so it tells that the machine is virtual and not under what.
+        # The firmware can come from another product (`Bochs` under KVM), so it shows that the machine is virtual, but not the hypervisor.
         if virtual_machine(value.text.casefold(), "") is not None:
             yield Observation(field="nodes.virtual", value=True, source=value.source, item=THIS_MACHINE)
     elif part == "product_version" and value.text.startswith("Hyper-V"):

@@ -1,4 +1,4 @@
-"""Texts of Windows evidence -> what may stand in an observation: names of machines and short plain words."""
+"""Validates host names and short text from evidence before they are used in observations."""
 
 from __future__ import annotations
 
@@ -21,6 +21,6 @@ def machine_name(*candidates: str | None) -> str:
 
 
 def plain_words(text: str | None) -> str | None:
-    """Return `text` on one line if it is short and can be shown, `None` for anything else: blobs, mail addresses, nothing."""
+    """Return `text` on one line if it is short and printable. Return `None` for empty text, binary data or email addresses."""
     words = " ".join((text or "").split())
     return words if 0 < len(words) <= 120 and words.isprintable() and "@" not in words else None

@@ -1,8 +1,7 @@
-"""What evidence calls something -> values of fields, by the tables of names that ship (`names/`), each entry with its source.
+"""Maps names in evidence to field values, using the bundled tables in `names/`, whose entries cite their sources.
 
-In: the name of a table and a text. Out: the values the text stands for and who says so, `None` for a text that no entry names: it is
-never guessed. Case and white space do not count. A table is read when a reader first asks for it; those in `names/evidence` hold words
-that mean this only where such a command prints them (`none`, `oracle`), so that inventories are not offered them.
+Case and extra white space are ignored, and unknown names are never guessed. Tables are loaded on first use. Those in `names/evidence` hold
+words that are meaningful only in specific command output (`none`, `oracle`), so they are not used for inventories.
 """
 
 from __future__ import annotations
@@ -22,14 +21,14 @@ _ENTRY = ("name", "source", "place")
 
 
 class Name(NamedTuple):
-    """What one name stands for: values by field, and the source that says so, with the place in it."""
+    """The field values for a name, and the citation for that mapping."""
 
     values: Mapping[str, Value]
     source: str
 
 
 def named(table: str, text: str) -> Name | None:
-    """Return what `text` stands for in a table.
+    """Look up `text` in a table.
 
     >>> dict(named("linux-releases", "rhel 9").values)
     {'nodes.os.release': 'rhel-9'}
@@ -40,7 +39,7 @@ def named(table: str, text: str) -> Name | None:
 
 
 def observed_by_name(table: str, text: str, source: Source, item: str | None) -> Iterator[Observation]:
-    """Yield what a name stands for; a field of the whole deployment belongs to no item."""
+    """Yield the observations for a name. `item` is ignored for deployment-level fields."""
     found = named(table, text)
     for field, value in found.values.items() if found else ():
         yield Observation(

@@ -1,7 +1,6 @@
-"""What people hand over beside evidence, known by its beginning -> the sentence that says what it is and what to do with it.
+"""Explains what to provide instead of files that are often mistaken for evidence.
 
-In: a file that no reader knows. Out: why it gives no facts and what would, or nothing. What one would get wrong: these are not readers.
-A file that only looks like one of these is told in vain, and nothing else follows from it.
+These checks run only on files that no reader recognises. A false match changes only the message.
 """
 
 from __future__ import annotations
@@ -32,11 +31,11 @@ _KNOWN = (
         " `Get-ClusterQuorum | Export-Clixml quorum.xml` on a node, and provide those files",
     ),
 )
-"""What people keep and no reader takes -> why, and what to give instead."""
+"""Patterns for unsupported files, each with an explanation and an alternative."""
 
 
 def not_evidence(evidence: Evidence) -> str | None:
-    """Return why this file is no evidence, `None` for one that is not known either.
+    """Return why this file is not evidence, or `None` if it is not one of the known kinds.
 
     >>> not_evidence(Evidence("a.md", b"---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
     "it contains product life-cycle dates, not evidence"

@@ -1,6 +1,6 @@
-"""Reads `crsctl query crs activeversion` and `olsnodes` of Oracle Clusterware.
+"""Reads `crsctl query crs activeversion` and `olsnodes` from Oracle Clusterware.
 
-No sample may be kept here; the forms are those of outputs quoted in public. Clusterware also runs without RAC, so it names no topology.
+No sample can be redistributed; the formats follow published examples. Clusterware also runs without RAC, so no topology is inferred.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ def _words(line: str) -> str:
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the version of Clusterware or a node that is pinned or not; other lists of nodes only under the name `olsnodes`."""
+    """Match a Clusterware version, or a node marked Pinned or Unpinned. Other node lists need the name `olsnodes`."""
     lines = [_words(line) for line in plain(evidence.head).decode("utf-8", "replace").split("\n")]
     node = _TELLING_NODE if _options(evidence) is None else _ANY_NODE
     return any(_VERSION.match(line) or node.fullmatch(line) for line in lines)

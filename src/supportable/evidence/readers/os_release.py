@@ -1,8 +1,7 @@
-"""/etc/os-release -> observations about the operating system of the machine.
+"""Reads `/etc/os-release`: the release, and the service pack or minor release in VERSION_ID.
 
-In: the bytes of one file (the real sample is openSUSE's, which is none of the releases that policies know). Out: release, and the
-service pack or minor release that VERSION_ID tells; a system that no policy names is told as the reason for which there is nothing to
-report. The file does not name its machine, and a rebuild of a distribution names itself, so that `ID_LIKE` says nothing here.
+A system that no policy mentions, such as the real openSUSE sample, is reported as unrecognised. `ID_LIKE` is ignored, because a rebuild is
+a different product. The file contains no host name.
 """
 
 from __future__ import annotations
@@ -23,13 +22,13 @@ _HAS = (re.compile(rb"(?:\A|\n)(?:ID|PRETTY_NAME)="), re.compile(rb"(?:\A|\n)(?:
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text of assignments alone, among them PRETTY_NAME, or ID and a name or version."""
+    """Match text that has only assignments, including PRETTY_NAME, or ID with a name or version."""
     head = plain(evidence.head)
     return all(pattern.search(head) for pattern in _HAS) and _ONLY_ASSIGNMENTS.match(head[:4000].rpartition(b"\n")[0] or head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
-    """Yield what ID and VERSION_ID say; raise `UnreadableEvidence` for a system that no table of names knows."""
+    """Yield the facts from the ID and VERSION_ID; raise `UnreadableEvidence` for a system that no table of names knows."""
     values: dict[str, tuple[str, int]] = {}
     for number, line in enumerate(lines_of(evidence, "collect `/etc/os-release` again"), 1):
         found = _ASSIGNMENT.fullmatch(line)

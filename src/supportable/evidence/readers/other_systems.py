@@ -1,4 +1,4 @@
-"""The name of an operating system that gave no release -> an unknown fact with its source, for all readers that find such names."""
+"""Reports an operating system that matches no known release as an unknown fact with its source."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ _RELEASE = "nodes.os.release"
 
 
 def other_system(words: str, source: Source, *, machine: str) -> Unrecognised:
-    """Return that the release is unknown, since the machine runs this."""
+    """Return the `Unrecognised` entry for this operating system name."""
     shown = plain_words(words)
     reason = f"{f'`{shown}`' if shown else 'its operating system'} is not a release that any known policy mentions"
     return Unrecognised(field=_RELEASE, reason=reason, source=source, item=machine)
 
 
 def or_other_system(found: Iterable[Observation], words: str, *, source: Source, machine: str) -> Iterator[Observation | Unrecognised]:
-    """Yield what was found of the system that the words name, and that its release is unknown if that is not among it."""
+    """Yield the observations, followed by an `Unrecognised` entry if they include no release."""
     seen = list(found)
     yield from seen
     if all(observation.field != _RELEASE for observation in seen):

@@ -1,10 +1,10 @@
-"""Pacemaker CIB (`cib.xml`, `cibadmin --query`, policy engine inputs) -> observations about the cluster and its nodes.
+"""Reads a Pacemaker CIB (`cib.xml`, `cibadmin --query`, scheduler inputs): options, fencing devices, quorum and members.
 
-In: the bytes of one CIB. Out: options, fencing devices, quorum, and the complete list of members; remote and guest nodes
-run resources without being members and are not in that list. An option that the CIB does not set is `ABSENT`, not the
-default: defaults differ by version. An option that a rule decides is not reported, because rules depend on the time.
-Fencing devices are counted as configured (a clone is one device, a disabled one counts); a watchdog is none of them, nor is a device
-that only serves tests (`fencing_agents`). Of a CIB that is cut or shortened, lists, counts and absences come of whole sections alone.
+Remote and guest nodes are not members. An unset option is `ABSENT`, because defaults differ between versions. An option that depends on a
+rule is not reported, because rules can depend on the time.
+
+Fencing devices are counted as configured: a clone counts once and a disabled device counts, but watchdogs and test agents
+(`fencing_agents`) do not. In a truncated or shortened CIB, lists, counts and absences come only from intact sections.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from supportable.evidence.readers.understood import Line, Understanding, nodes_n
 from supportable.evidence.readers.xml import Element, read_beginning, root_tag
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
 
-# The cluster writes these itself; a CIB without them does not say that there is no name, stack or version.
+# The cluster sets these itself, so a missing one is unknown rather than absent.
 _WRITTEN_BY_THE_CLUSTER = {
     "cluster.name": "cluster-name",
     "cluster.stack": "cluster-infrastructure",
@@ -41,23 +41,23 @@ _NOT_MEMBERS = ("remote", "ping")
 
 @dataclass(slots=True)
 class _Settings:
-    """The `nvpair` that decides each option, `None` where something outside the file does; `whole` if all sets are here."""
+    """The effective `nvpair` of each option (`None` if it depends on something outside the file), and whether all sets are present."""
 
     deciding: dict[str, tuple[str, Element] | None] = field(default_factory=dict)
     whole: bool = True
 
 
 def recognises(evidence: Evidence) -> bool:
-    """An XML document whose root is `cib`, or its configuration or options alone (`cibadmin --query --scope`)."""
+    """Match an XML document whose root is `cib`, or its configuration or options alone (`cibadmin --query --scope`)."""
     tag = root_tag(evidence.head)
     return tag == "cib" or (tag in ("configuration", "crm_config") and b"<crm_config" in evidence.head)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the CIB says; raise `UnreadableEvidence` where it is no longer well-formed, or somebody left something out."""
+    """Yield the facts. Raise `UnreadableEvidence` afterwards if the XML is malformed or has omissions."""
     cib, unclosed, fault = read_beginning(evidence)
     if fault is not None and not any(next(cib.all(tag), None) for tag in ("nvpair", "node", "primitive")):
-        # It ends before its first entry: that it is damaged is all there is to say.
+        # The file ends before its first entry, so only the damage is reported.
         raise fault
     understanding = Understanding(evidence.name, "run `cibadmin --query` again and save its complete output")
 
@@ -94,7 +94,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _words_in(section: Element) -> Iterator[Line]:
-    """Yield the text between the entries of a section: a CIB has none, so it stands for what was left out (`...`, `(snip)`)."""
+    """Yield the text between a section's elements. A real CIB has none, so it marks an omission (`...`, `(snip)`)."""
     waiting = [section]
     while waiting:
         element = waiting.pop()
@@ -147,7 +147,7 @@ def _settings(config: Element, *, whole: bool) -> _Settings:
     """
     settings = _Settings()
     pairs = {pair.get("id"): pair for pair in config.all("nvpair") if pair.get("id")}
-    # A set that was lost may come before any but the first.
+    # A missing set could take precedence over any set except the bootstrap options.
     sets = [
         property_set
         for property_set in config.children
@@ -214,7 +214,7 @@ def _agents(resources: Element, file: str, *, whole: bool) -> Iterator[Found]:
 
 
 def _members(nodes: Element, file: str, *, whole: bool) -> Iterator[Observation | Listed]:
-    """Yield the list of members if every entry says whether it is one and names itself; no cluster has no member."""
+    """Yield the member list, if it is not empty and every entry has a known type and a name."""
     names: list[str] = []
     for node in nodes.children:
         kind = node.get("type", "member")

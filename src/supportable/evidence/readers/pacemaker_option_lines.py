@@ -1,8 +1,7 @@
-"""Single options of a Pacemaker cluster, cut out of a longer output -> what they are set to.
+"""Reads single Pacemaker option lines, as left by `| grep stonith` or printed by `crm_attribute --query`.
 
-In: lines such as `stonith-enabled=false`, `stonith-enabled: false` or the `nvpair` of a CIB, as `| grep stonith` leaves them; also
-`crm_attribute --query`. No sample was at hand; the forms are those of the whole outputs, which have readers of their own. Out: what is
-set. Nothing follows from what is not there.
+Examples are `stonith-enabled=false`, `stonith-enabled: false` and a CIB `nvpair`. No sample was available; the formats are those of the
+complete outputs, which have their own readers. Nothing is inferred from missing options.
 """
 
 from __future__ import annotations
@@ -23,19 +22,19 @@ _OPTION = re.compile(rf"({_NAMES})(?:=|: ?)\"?([^\"\s]{{1,200}})\"?(?: \(default
 _PAIR = re.compile(rf"<nvpair (?=[^<>]{{0,300}}\bname=\"({_NAMES})\")(?=[^<>]{{0,300}}\bvalue=\"([^\"]{{0,200}})\")[^<>]{{1,400}}/>")
 _ATTRIBUTE = re.compile(rf"scope=crm_config\s+name=({_NAMES}) value=(\S{{1,200}})")
 _MOST_LINES = 40
-"""Who cuts out lines cuts out few; a longer text is something of its own."""
+"""Excerpts are short, so longer text is assumed to be another format."""
 _FORMS = (_OPTION, _PAIR, _ATTRIBUTE)
 _AGAIN = "run `pcs property config` or `crm configure show` and save the complete output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Some lines, of which one sets one of these options."""
+    """Match some lines, of which one sets one of these options."""
     lines = plain(evidence.head).decode("utf-8", "replace").split("\n")
     return len(lines) <= _MOST_LINES and any(form.fullmatch(line.strip()) for line in lines for form in _FORMS)
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what is set; two lines that disagree are both left to whoever compares facts."""
+    """Yield the options. Conflicting lines are both yielded, so that the conflict is reported later."""
     lines = enumerate(lines_of(evidence, _AGAIN), 1)
     options = [(found[1], found[2], number) for number, line in lines for form in _FORMS if (found := form.fullmatch(line.strip()))]
     given = {name: text for name, text, _ in options}

@@ -1,7 +1,6 @@
-"""Options of a Pacemaker cluster as commands print them -> observations, for the readers of these commands.
+"""Converts Pacemaker cluster options to observations, for the readers of several commands.
 
-In: the options that are set, each with its text and source, and whether they are all. Out: what they say. One that is not set is
-`ABSENT`, not the default, and only among all of them: defaults differ by version.
+An unset option is `ABSENT` rather than its default, which differs between versions. This is reported only if the option list is complete.
 """
 
 from __future__ import annotations
@@ -19,13 +18,13 @@ OPTIONS = {
     "cluster.maintenance_mode": ("maintenance-mode",),
     "cluster.startup_fencing": ("startup-fencing",),
 }
-# Up to 1.1 Pacemaker took these names too, after those above (lib/common/options.c, cluster_option_value()).
+# Up to 1.1, Pacemaker also accepted these names, with lower priority (lib/common/options.c, cluster_option_value()).
 OLDER_NAMES = {
     "cluster.fencing_enabled": "stonith_enabled",
     "cluster.no_quorum_policy": "no_quorum_policy",
     "cluster.startup_fencing": "startup_fencing",
 }
-# The cluster writes these itself; without them there is still a name, a stack and a version.
+# The cluster sets these itself, so a missing one is unknown rather than absent.
 _WRITTEN_BY_THE_CLUSTER = {
     "cluster.name": ("cluster-name",),
     "cluster.stack": ("cluster-infrastructure",),
@@ -35,7 +34,7 @@ _WRITTEN_BY_THE_CLUSTER = {
 WATCHDOG_TIMEOUTS = ("stonith-watchdog-timeout", "fencing-watchdog-timeout")
 
 Given = Mapping[str, tuple[str, Source]]
-"""Option -> the text it is set to, and where."""
+"""The value and source of each option that is set."""
 
 
 def passed_over(options: Container[str], dc_version: str) -> set[str]:
@@ -54,13 +53,13 @@ def passed_over(options: Container[str], dc_version: str) -> set[str]:
 
 
 def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
-    """Yield what the options say; `listed` is where they stand, for what is not among them."""
+    """Yield the facts for these options. `listed` is the source to cite for unset options."""
     given = {option: setting for option, setting in given.items() if option not in passed_over(given, given.get("dc-version", ("",))[0])}
     of_one = given.get("dc-version", ("", None))[0].startswith("1.")
     for field, options in {**OPTIONS, **_WRITTEN_BY_THE_CLUSTER}.items():
         older = OLDER_NAMES.get(field, "")
         if older in given and not any(option in given for option in options):
-            # Later versions pass it over, so that without a version nobody knows whether it is set.
+            # Later versions ignore the old name, so its effect is unknown without a version.
             options = (older,) if of_one else ()
         for option in options:
             found = value(field, given[option][0]) if option in given else None
@@ -72,10 +71,10 @@ def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observa
 
 
 def watchdog(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
-    """Yield whether the watchdog fences by itself: with SBD in use and a timeout that is not zero (pacemaker eaa71db837).
+    """Yield whether watchdog fencing is active, which requires SBD and a non-zero timeout (pacemaker eaa71db837).
 
-    One that is negative is calculated by Pacemaker. One that is not set is zero since 2.0 (check_sbd_timeout(), lib/common/watchdog.c, and
-    the default since 2.0.5).
+    Pacemaker calculates a negative timeout itself. An unset timeout is zero since 2.0 (check_sbd_timeout(), lib/common/watchdog.c, and the
+    default since 2.0.5).
     """
     in_use = given.get("have-watchdog")
     if in_use is None or boolean(in_use[0]) is None:

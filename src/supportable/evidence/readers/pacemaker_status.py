@@ -1,7 +1,6 @@
-"""The text that `crm_mon -1` prints -> observations about the cluster as it ran, and its members.
+"""Parses `crm_mon -1` text, which also appears in `pcs status` and `crm report`: stack, version, name, quorum and members.
 
-In: the lines of one output; `crm_mon.txt` of a `crm report` and `pcs status` hold the same text. Out: stack, version, name, quorum and
-members. Its nodes are all members only when there are as many as it counts: remote nodes are counted, but listed elsewhere.
+The member list is complete only if its length matches the node count, which includes remote nodes that are listed elsewhere.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ _NUMBER = lazy_pattern(r"\([0-9]{1,12}\)")
 
 
 def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
-    """Yield what the lines say."""
+    """Yield the facts from the lines."""
     configured: tuple[int, int] | None = None
     names: list[str] = []
     agents: list[tuple[str, Source]] = []
@@ -65,7 +64,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
         first = first or (number if names else 0)
     yield from shown_by("agent", agents)
     if controller and not names:
-        # Only a member is elected.
+        # The designated controller is always a member.
         names, first, place = [controller], named, "Current DC"
     members = tuple(dict.fromkeys(machine_name(name) for name in names))
     # Remote nodes are counted as configured and listed elsewhere, so only a cluster without them adds up.
@@ -76,7 +75,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
 
 
 def _statements(lines: list[str]) -> Iterator[Line]:
-    """Yield what each line says: with its rest where a mail wrapped it, and apart where a ticket dropped the empty line between two."""
+    """Yield the logical lines, rejoining those wrapped by email and splitting those joined by a ticket system."""
     for number, line in enumerate(lines, 1):
         words = " ".join(line.split()).lstrip("*\u2022 ")
         if words.startswith(("Current DC:", "Online: [", "OFFLINE: [")):

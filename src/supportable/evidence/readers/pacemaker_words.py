@@ -1,7 +1,6 @@
-"""Texts of Pacemaker evidence -> values that their field allows.
+"""Converts Pacemaker's option values to field values.
 
-In: what a CIB or `crm_mon` wrote. Out: a value, `None` for a text that is not one. The version that Pacemaker writes
-ends with the revision it was built from (`1.1.16-12.el7_4.2-94ff4df`), which is not part of the order of versions.
+Pacemaker's version ends with its source revision (`1.1.16-12.el7_4.2-94ff4df`), which is removed because it is not ordered.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ _BY_HEARTBEAT = lazy_pattern(r"[2-9]\.\S*(?:-node: .*| tip)", re.ASCII)
 
 
 def boolean(text: str | None) -> bool | None:
-    """Return what Pacemaker takes this text for; `None` for a text that it refuses.
+    """Parse a Pacemaker Boolean, or return `None` if Pacemaker would reject it.
 
     >>> boolean("Yes"), boolean("0"), boolean("maybe")
     (True, False, None)
@@ -52,7 +51,7 @@ def version(text: str | None) -> str | None:
 
 
 def value(field: str, text: str | None) -> Value | None:
-    """Return the value of `field` that this text writes."""
+    """Parse the text as a value of `field`, or return `None`."""
     if field == "cluster.version":
         return version(text)
     if FIELDS[field].kind == "boolean":

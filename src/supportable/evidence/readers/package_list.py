@@ -1,9 +1,8 @@
-"""Lists of installed packages -> the versions that policies ask about, of one machine.
+"""Reads package lists for the versions of Pacemaker, corosync, cman and corosync-qdevice, and for installed applications.
 
-In: `rpm -qa` (also with dates beside, as `sos` keeps it), `rpm -q`, `dpkg -l`, `dpkg-query -W`, and the table of a supportconfig
-(`NAME DISTRIBUTION VERSION`). The forms are those of the manuals and of the script, no sample was at hand; the list in a `crm report` is
-another reader's. Out: version and release of Pacemaker, corosync, cman and the quorum device's daemon. A package that is not in the
-list is `ABSENT` only if the list is that of a whole system: a filtered one looks the same.
+It accepts `rpm -qa` (also with dates, as in sos reports), `rpm -q`, `dpkg -l`, `dpkg-query -W` and the supportconfig table. No sample was
+available; the formats follow the manuals and the supportconfig script. A missing package is `ABSENT` only if the list evidently covers a
+whole system, because a filtered list has the same format.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ FIELDS = {
     "corosync-qdevice": "nodes.qdevice_version",
     "cman": "nodes.cman_version",
 }
-"""Packages whose versions policies ask about -> their fields."""
+"""The field for the version of each package that policies mention."""
 
 _ARCHITECTURES = "x86_64|noarch|aarch64|ppc64le|s390x|i[3-6]86"
 _VERSION = r"[0-9][\w.+~^:]{0,120}"
@@ -38,14 +37,14 @@ _TITLES = ("Desired=", "| Status=", "|/ Err?=", "||/ Name", "+++-", "NAME ")
 _INSTALLED = ("ii", "hi")
 _WHOLE_OVER = 100
 _ON_EVERY_LINUX = ("bash", "coreutils")
-# Keys stand among the packages of `rpm`, without an architecture.
+# `rpm` lists GPG keys among the packages, without an architecture.
 _OTHERS = re.compile(r"gpg-pubkey-\S{1,60}|Desired=.*|\|.*|\+\+\+-.*|NAME .*")
 _AGAIN = "list the packages again"
 _LIBRARIES = ("glibc", "libc6")
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text of which nearly every line is a package in one of the forms, or with the head of `dpkg -l`."""
+    """Match text of which nearly every line is a package in one of the forms, or with the head of `dpkg -l`."""
     text = plain(evidence.head).decode("utf-8", "replace")
     if text.startswith("Desired=Unknown/Install/") and "\nii  " in text:
         return True
@@ -57,7 +56,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the versions, and which of the packages a whole list does not have."""
+    """Yield the package versions, and the absent packages if the list is complete."""
     names: set[str] = set()
     found: set[str] = set()
     lines = lines_of(evidence, _AGAIN)
@@ -90,7 +89,7 @@ def _packages(line: str) -> tuple[str, str] | None:
     for form in _FORMS:
         found = form.fullmatch(line.strip()) if len(line) < 600 else None
         if found is not None:
-            # A package that was removed still stands in the list of dpkg, with another state.
+            # dpkg still lists removed packages, with a different state.
             return (found[1], found[2]) if form is not _DPKG or line.strip().startswith(_INSTALLED) else None
     return None
 

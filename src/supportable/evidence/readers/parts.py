@@ -1,9 +1,7 @@
-"""A file that holds several files and outputs -> its parts, each with the lines that stand before it.
+"""Splits a SUSE supportconfig file (`ha.txt`, `basic-environment.txt`, ...) into the files and outputs that it contains.
 
-In: one text of a SUSE `supportconfig` (`ha.txt`, `basic-environment.txt`, ...). Out: its sections, named after the file or command
-that opens them, or `None` for a file that is one piece. No whole supportconfig was at hand: the form is that of the script itself
-(`#==[ Configuration File ]===...#` or `#==[ Command ]===...#`, then `# PATH` or `# COMMAND LINE`, then the text), in which
-`- File not found` after the path says that there is none. A `sos` report is a directory of plain files and needs nothing here.
+No complete supportconfig was available, so the format follows the script: `#==[ Configuration File ]===...#` or `#==[ Command ]===...#`,
+then `# PATH` or `# COMMAND LINE`, then the text. `- File not found` after the path marks a missing file.
 """
 
 from __future__ import annotations
@@ -22,7 +20,7 @@ _NOT_THERE = re.compile(rb"(?:File not found|ERROR: Command not found)")
 
 
 class Part(NamedTuple):
-    """One file or output inside another: a name by which a reader may know it, its bytes, and how many lines stand before them."""
+    """An embedded file or output: a name that helps readers recognise it, its bytes, and its line offset."""
 
     name: str
     data: bytes
@@ -56,7 +54,7 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
 
 
 def _blank_lines(data: bytes) -> int:
-    """How many of the lines at the beginning are empty: they are not part of what is read."""
+    """Return the number of leading empty lines."""
     return data[: len(data) - len(data.lstrip(b"\r\n"))].count(b"\n")
 
 

@@ -1,8 +1,7 @@
-"""`patroni.yml` -> the cluster's name, the name that this machine has in it, and the release of PostgreSQL.
+"""Reads `patroni.yml`: the cluster name, this machine's member name, and the PostgreSQL release.
 
-The keys are those of Patroni's docs/yaml_configuration.rst; the tests run the real program. Only single lines are read, so that a file
-from which secrets were cut out serves as well. The release is that in the path of the programs: a data directory keeps its name in an
-upgrade.
+The keys follow Patroni's docs/yaml_configuration.rst, and the tests run the real program. The file is read line by line, so that redacted
+copies work too. The release comes from `bin_dir`, because a data directory keeps its name after an upgrade.
 """
 
 from __future__ import annotations
@@ -23,13 +22,13 @@ _NUMBERED = re.compile(r"(?:postgres(?:ql)?|pgsql|pg)[/-]?([0-9]{1,2}(?:\.[0-9]{
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with two of Patroni's own top-level keys, of which one is `scope` or `restapi`."""
+    """Match text with two of Patroni's own top-level keys, of which one is `scope` or `restapi`."""
     keys = set(_SECTIONS.findall(plain(evidence.head)))
     return len(keys) > 1 and not keys.isdisjoint((b"scope", b"restapi"))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what is configured."""
+    """Yield the configuration."""
     yield from patroni(Source(evidence.name, 1, "Patroni configuration"))
     for number, line in enumerate(lines_of(evidence, "collect `patroni.yml` again"), 1):
         if (setting := _SETTING.fullmatch(line)) is None:

@@ -1,7 +1,7 @@
-"""`patronictl list` and `topology` (table, TSV, JSON), `patronictl version`, `patroni --version` -> the cluster, its members and versions.
+"""Reads `patronictl list` and `topology` (table, TSV, JSON), `patronictl version` and `patroni --version`.
 
-The forms are those of patroni/ctl.py; the tests run the real program. A list is complete only with its closing border or bracket, which
-TSV does not have, and not where it shows several groups of Citus. A version alone says that Patroni is installed, not that it runs.
+The formats follow patroni/ctl.py, and the tests run the real program. A member list is complete only if it has its closing border or
+bracket, which TSV lacks, and does not show several Citus groups. A version alone shows that Patroni is installed, not that it runs.
 """
 
 from __future__ import annotations
@@ -31,14 +31,14 @@ _Member = dict[str, object]
 
 
 def recognises(evidence: Evidence) -> bool:
-    """The columns of the list in one of its forms, or a line with the version."""
+    """Match the columns of the list in one of its forms, or a line with the version."""
     head = plain(evidence.head)
     lines = (line.strip() for line in head.decode("utf-8", "replace").split("\n"))
     return _JSON.match(head) is not None or any(_VERSION.fullmatch(line) or _COLUMNS.issubset(_cells(line)) for line in lines)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the outputs say."""
+    """Yield the facts from the outputs."""
     file, lines = evidence.name, [line.strip() for line in lines_of(evidence, _AGAIN)]
     if _JSON.match(plain(evidence.head)):
         yield from _members(_parsed(lines, file), Source(file, 1, "patronictl list"), whole=True)
@@ -74,7 +74,7 @@ def _cells(line: str) -> list[str]:
 
 
 def _table(lines: list[str], source: Source, understanding: Understanding) -> Iterator[Found]:
-    """Read the rows below the titles in the first line. Tags take several lines, and then a border stands between all members."""
+    """Read the rows under the header in the first line. Tags span several lines, in which case borders separate all members."""
     columns, boxed = _cells(lines[0]), lines[0].startswith("|")
     members: list[_Member] = []
     closed = False
@@ -91,7 +91,7 @@ def _table(lines: list[str], source: Source, understanding: Understanding) -> It
             closed = False
             understanding.doubt(number)
             break
-    # With tags, a cut between two members leaves a border too; nothing tells that from the end.
+    # With tags, text cut between two members also ends in a border and cannot be distinguished from a complete table.
     yield from _members(members, source, whole=closed)
 
 

@@ -1,10 +1,8 @@
-"""`pcs config` -> observations about the cluster's options, fencing devices and members.
+"""Reads `pcs config`: cluster options, fencing devices and members.
 
-In: one output; the real sample is that of Red Hat Insights, taken on a remote node. Out: what is configured. An option that is not
-among the properties is `ABSENT`, not the default, and only where another section follows or `pcs` prints none, because a text that
-breaks off has lost some.
-On a remote node `pcs` cannot list the members, and leaves them empty. Since 0.11.6 it leaves out the headings of empty sections
-(CHANGELOG.md of ClusterLabs/pcs), so that no `Stonith Devices` between the resources and what follows them means none.
+The real sample is from Red Hat Insights and was taken on a remote node, where `pcs` leaves the member list empty. An unset option is
+`ABSENT` only if the properties are known to be complete. Since 0.11.6, `pcs` omits empty sections (CHANGELOG.md of ClusterLabs/pcs), so a
+missing `Stonith Devices` section between the resources and the next section means that there are none.
 """
 
 from __future__ import annotations
@@ -26,7 +24,7 @@ from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs config` again and save its output"
 _OPENS = re.compile(rb"(?:^|\n)(?:Corosync Nodes|Pacemaker Nodes|Cluster Properties): ?[\w-]{0,100}\r?\n")
-# All sections of `pcs config` from 0.9 to 0.12: other lines look the same where a text has lost its indentation (`Attributes:`).
+# All section headings from pcs 0.9 to 0.12. They are listed because other lines (`Attributes:`) look the same without indentation.
 _HEADING = re.compile(
     r"(Cluster Name|Corosync Nodes|Pacemaker Nodes|Resources|Stonith Devices|Fencing Levels|Ordering Constraints"
     r"|(?:Location|Order|Colocation|Ticket) (?:Set )?Constraints|Alerts|Resources Defaults|Operations Defaults|Cluster Properties|Tags"
@@ -36,14 +34,14 @@ _NAMES = re.compile(r"[\w.-]{1,255}(?: [\w.-]{1,255})*")
 _PROPERTY = re.compile(r"([a-z][a-z0-9_-]{1,80})(?:: ?|=)(.{0,400}?)(?: \(default\))?")
 _RESOURCE = re.compile(r"Resource: \S{1,200} \(class=(?!stonith)\w{1,20}(?: provider=[\w.-]{1,80})? type=[\w.@:/\\-]{1,120}\)")
 FENCING_DEVICE = re.compile(r"Resource: \S{1,200} \(class=stonith type=([\w/-]{1,80})\)")
-# What stands under a resource: groups of values, values, and operations. The line that opens a resource has its own form.
+# The lines under a resource: attribute groups, values and operations.
 VALUES = re.compile(r"(?!Resource\b)(?:[A-Z][A-Za-z ]{2,40}|[a-z][a-z_-]{1,40}):(?: .{0,400})?|(?:[a-z_-]{1,40} )?[\w.-]{1,80}=.{0,400}")
 _AGENT = re.compile(r"Resource: \S{1,200} \(class=(\w{1,20})(?: provider=([\w.-]{1,80}))? type=([\w.@:/\\-]{1,120})\)")
 _ON_DLM_FILES = re.compile(r".*\bfstype=(gfs2|ocfs2)\b.*")
 
 
 class _Section(NamedTuple):
-    """One section: its heading, what stands beside it, where it opens, and its lines."""
+    """A section: its heading, the text after the heading, its line number, and its lines."""
 
     title: str
     told: str
@@ -52,12 +50,12 @@ class _Section(NamedTuple):
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with one of the headings that only `pcs config` prints."""
+    """Match text with one of the headings that only `pcs config` prints."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what is configured; raise `UnreadableEvidence` when it is not text, or a line kept it from saying what there is."""
+    """Yield the configuration. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
     listed = _sections(lines_of(evidence, _AGAIN))
     sections = {section.title: section for section in reversed(listed)}
     last = listed[-1].title if listed else ""
@@ -67,7 +65,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if name is not None and (found := value("cluster.name", name.told)) is not None:
         yield Observation("cluster.name", found, Source(file, name.line, "Cluster Name"))
     nodes = sections.get("Corosync Nodes")
-    # All names stand in one line: a second one is the rest of it, or something else.
+    # All names are on one line. A second line is either wrapped or unrelated.
     if nodes is not None and nodes.lines:
         members = [machine_name(word) for word in nodes.lines[0][1].split()]
         if understanding.of(nodes.lines[:1], _NAMES) and understanding.of(nodes.lines[1:]):
@@ -105,7 +103,7 @@ def _may_end_with(properties: _Section, listed: list[_Section]) -> bool:
 
 
 def _fencing(listed: list[_Section], file: str, understanding: Understanding) -> Iterator[Observation]:
-    """Yield how many fencing devices there are; without their heading there is none if nothing stands where it would."""
+    """Yield the number of fencing devices. Without their section it is 0, if the surrounding sections are intact."""
     titles = [section.title for section in listed]
     if "Stonith Devices" in titles:
         fencing = listed[titles.index("Stonith Devices")]

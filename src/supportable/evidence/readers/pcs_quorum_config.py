@@ -1,8 +1,7 @@
-"""`pcs quorum config` -> observations about the quorum device.
+"""Reads `pcs quorum config`, which also ends `pcs config`: the quorum device and its heuristics.
 
-In: one output, as `quorum_config_to_str()` of ClusterLabs/pcs writes it (pcs/quorum.py, 0.9 to 0.12); `pcs config` ends with the same
-text. No sample was at hand. Out: that there is a device, and whether it has heuristics. What one would get wrong: without options and
-device the command prints nothing, and nothing marks its end, so that an output without a device does not say that there is none.
+No sample was available; the format follows `quorum_config_to_str()` in ClusterLabs/pcs (pcs/quorum.py, 0.9 to 0.12). The output can be
+empty and has no end marker, so a missing device is not reported as absent.
 """
 
 from __future__ import annotations
@@ -23,28 +22,25 @@ _OPENS = re.compile(
 )
 _PAIR = re.compile(r"[\w-]{1,80}: .{1,400}")
 _TITLE = re.compile("Options:|Device:|Heuristics:")
-# Both are required of the only model that there is (corosync-qdevice(8)); without them the text breaks off.
+# The only device model requires both (corosync-qdevice(8)), so text without them is truncated.
 _OF_MODEL = ("algorithm: ", "host: ")
 _HEURISTICS = {"mode: on": True, "mode: sync": True, "mode: off": False}
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that opens with options of votequorum, or with a device that has a model."""
+    """Match text that starts with options of votequorum, or with a device that has a model."""
     return _OPENS.match(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the text says of a device; raise `UnreadableEvidence` with a line that kept it from saying what there is not."""
+    """Yield the facts about the quorum device. Raise `UnreadableEvidence` if an unrecognised line prevented a conclusion."""
     understanding = Understanding(evidence.name, _AGAIN)
     yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, understanding)
     understanding.settle()
 
 
 def quorum_device(lines: Sequence[Line], file: str, understanding: Understanding | None = None) -> Iterator[Observation]:
-    """Yield what the lines say of a quorum device, and nothing where they have none.
-
-    Without an `understanding` nothing is concluded from what does not stand there.
-    """
+    """Yield the facts about a quorum device, if the lines have one. Absences are reported only with an `understanding`."""
     line_of = {text.strip(): number for number, text in lines}
     opened = line_of.get("Device:")
     if opened is None or not any(text.startswith("Model: ") for text in line_of):

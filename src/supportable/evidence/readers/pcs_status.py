@@ -1,9 +1,8 @@
-"""`pcs status` -> observations about the cluster as it ran, its members, fencing devices and SBD.
+"""Reads `pcs status` (short or `--full`): cluster status, members, fencing devices and SBD.
 
-In: one output, short or `--full`; real samples are those of Red Hat Insights. Out: what `crm_mon` says in it, and the nodes on which
-`pcs` asked for its daemon: all that are configured (pcs(8), "status pcsd"). Resources inside clones and bundles are shown without
-their class, so fencing devices are counted only where each clone shows its agent or is promotable, which no fencing device is;
-"not false" in a warning of `pcs` is not "true".
+The real samples are from Red Hat Insights. The PCSD section lists all configured nodes (pcs(8), "status pcsd"). Resources in clones and
+bundles are shown without their class, so fencing devices are counted only if each clone shows its agent or is promotable, which a fencing
+device never is. The warning "stonith-enabled is not false" does not mean that it is set to true.
 """
 
 from __future__ import annotations
@@ -43,13 +42,13 @@ _ONLINE = lazy_pattern(r"(?:\* )?Online: \[ ")
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the sections that `pcs` adds, or that opens with the cluster's name and the summary of `crm_mon`."""
+    """Match text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`."""
     head = plain(evidence.head)
     return _SECTION.search(head) is not None or _OPENS.match(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the output says; raise `UnreadableEvidence` when it is not text."""
+    """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
     understanding = Understanding(evidence.name, _AGAIN)
     found = list(cluster_status(lines, evidence.name))
@@ -67,7 +66,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _fencing(lines: list[str], file: str, understanding: Understanding) -> Iterator[Observation]:
-    """Yield how many fencing devices there are: none by the warning of `pcs`, or as many as a whole list shows."""
+    """Yield the number of fencing devices: 0 if `pcs` warns that there are none, or else the count in a complete resource list."""
     # `pcs` has overlooked devices inside groups, and warned all the same (ClusterLabs/pcs, pull request 370).
     shown = any("(stonith:" in line for line in lines)
     for number, line in enumerate(lines, 1):
@@ -111,7 +110,7 @@ def _daemons(lines: list[str], file: str, understanding: Understanding, *, above
         elif section and line.strip().startswith("sbd: active/"):
             yield Observation("cluster.sbd", True, Source(file, number, "Daemon Status, sbd"))
     if names and not any(isinstance(entry, Listed) for entry in above):
-        # Nothing but the next section, or the same nodes above, shows that the text did not break off among them.
+        # The list is complete only if another section follows or the same nodes appear above.
         same = set(names) == {entry.item for entry in above if isinstance(entry, Observation) and entry.source.place == "nodes"}
         ends = section != "PCSD Status:" or same
         yield from nodes_named(names, Source(file, opened, "PCSD Status"), whole=understanding.of(asked, _DAEMONS) and ends)

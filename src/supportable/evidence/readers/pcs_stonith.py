@@ -1,7 +1,7 @@
-"""`pcs stonith status` and `pcs stonith config` -> the number of fencing devices.
+"""Reads the number of fencing devices from `pcs stonith status` and `pcs stonith config`.
 
-No sample may be kept here; the forms are those of the same lines in `pcs status` and `pcs config`. Nothing marks the end of either. Lines
-of the status may be cut out of a longer one, so they are counted only under the name of their command.
+No sample can be redistributed; the formats are those of the same lines in `pcs status` and `pcs config`. Neither has an end marker. Status
+lines can be an excerpt, so they are counted only if the file or prompt names the command.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ _LEVEL = re.compile(r"Fencing Levels:|(?:Target|Node)(?: \(\w{1,20}\))?: .*|Leve
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that begins with a fencing device, or says that there is none."""
+    """Match text that begins with a fencing device, or says that there is none."""
     first = plain(evidence.head).lstrip().partition(b"\n")[0].decode("utf-8", "replace").strip()
     return any(form.fullmatch(first) for form in (FENCING_DEVICE, _STATUS, _NONE))
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield the cluster service, and the count where every line was understood."""
+    """Yield the cluster service, and the count where every line was recognised."""
     lines = [(number, line.strip()) for number, line in numbered(lines_of(evidence, _AGAIN)) if line.strip()]
     if not lines:
         return

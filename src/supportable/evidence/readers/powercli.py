@@ -1,6 +1,6 @@
-"""Hosts as VMware's PowerCLI lists them (`Get-VMHost`) -> the hypervisor below the nodes, and its version if all hosts have the same.
+"""Extracts the hypervisor from PowerCLI's `Get-VMHost`, and its version if all hosts have the same one.
 
-Hosts are no nodes of the cluster, and the list does not say which guest runs where: the facts belong to the machine that they lie beside.
+The hosts are not cluster nodes, and the list does not show where each guest runs, so the facts go to the node that the file is assigned to.
 """
 
 from __future__ import annotations

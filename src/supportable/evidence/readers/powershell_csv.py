@@ -1,7 +1,7 @@
-"""`Export-Csv` of the cmdlets that are read in other forms -> the same observations.
+"""Reads `Export-Csv` output of the supported PowerShell cmdlets.
 
-No sample was at hand; the form is that of Microsoft's page of the cmdlet, and was checked against PowerShell 7. The `#TYPE` line, or
-else the columns, say what the objects are. A list is written as the name of its type (`System.Object[]`), which says nothing.
+No sample was available; the format follows Microsoft's cmdlet reference and was checked with PowerShell 7. Objects are identified by the
+`#TYPE` line or by their columns. List properties are exported as their type name (`System.Object[]`) and are ignored.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ _AGAIN = "export the objects again with `Export-Csv FILE`, or with `Export-Clixm
 
 
 def recognises(evidence: Evidence) -> bool:
-    """CSV whose type or columns are those of a known kind of object."""
+    """Match CSV whose type or columns are those of a known kind of object."""
     return _head(evidence) is not None
 
 
 def _head(evidence: Evidence) -> tuple[str, str, int] | None:
-    """Return the kind of the objects, the separator, and how many lines stand above the titles."""
+    """Return the kind of object, the separator, and the number of lines before the header."""
     lines = [line.rstrip() for line in plain(evidence.head).decode("utf-8", "replace").split("\n", _LINES_ABOVE + 1)]
     typed = None
     for above, (line, below) in enumerate(pairwise(lines)):
@@ -39,7 +39,7 @@ def _head(evidence: Evidence) -> tuple[str, str, int] | None:
             typed = kind_of_type(plain_type(found[1]))
         elif (found := _TITLES.fullmatch(line)) is not None and not below.lstrip().startswith("--"):
             titles = _names(line.split(found[1]))
-            # Only what is quoted as PowerShell does it is known by its command: any sentence may have a comma.
+            # Use the command name only if the header is quoted as PowerShell does, because any sentence can contain a comma.
             kind = (typed if all(titles) else None) or (
                 kind_of_output(evidence.name, titles) if line.startswith('"') else kind_of_properties(titles)
             )
@@ -53,8 +53,8 @@ def _names(titles: list[str]) -> list[str]:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the rows say; raise `UnreadableEvidence` with the first line that is no row."""
-    # Imported here because most files that this reader is asked about are of another format.
+    """Yield the facts of the rows. Raise `UnreadableEvidence` for the first line that is not a row."""
+    # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell_facts import observed_rows
 
     lines, head = lines_of(evidence, _AGAIN), _head(evidence)

@@ -1,7 +1,6 @@
-"""Objects of PowerShell, in whatever form they came -> observations. The one mapping behind CLIXML, JSON, CSV and printed text.
+"""Maps PowerShell objects to observations, for all four formats: CLIXML, JSON, CSV and printed text.
 
-The one thing to get wrong is scope: several Exchange servers in one output cover an organisation, do not say which servers are
-nodes of the cluster, and give no facts of nodes.
+Output with several Exchange servers covers an organisation and does not show which are cluster nodes, so it gives no node facts.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ Objects = Mapping[str, Sequence[Thing]]
 
 
 def observed_objects(things: Iterable[tuple[str, Thing]]) -> Iterator[Found]:
-    """Yield what the objects of one output say, each given with its kind."""
+    """Yield the facts from the objects of one output, each given with its kind."""
     objects: defaultdict[str, list[Thing]] = defaultdict(list)
     for kind, thing in things:
         for own_kind, own in objects_of(thing) if kind == "computer-info" else [(kind, thing)]:
@@ -42,15 +41,15 @@ def observed_objects(things: Iterable[tuple[str, Thing]]) -> Iterator[Found]:
 
 
 def observed_rows(things: Sequence[tuple[str, Thing]], *, whole: bool) -> Iterator[Found]:
-    """Yield what objects say that were printed or written as CSV; unless the text is `whole`, nothing is complete, counted or absent.
+    """Yield the facts of printed or CSV objects. Unless the text is `whole`, there are no complete lists, counts or absences.
 
-    Nothing shows whether other Exchange servers stood above, so one alone is not taken for a node of the cluster.
+    Other Exchange servers may have been cut off, so a single server is not assumed to be a cluster node.
     """
     servers = any(kind == "exchange-server" for kind, _ in things)
     found = (entry for entry in observed_objects(things) if not (servers and isinstance(entry, Observation) and entry.item is not None))
     if whole:
         return found
-    # A host whose line was not understood may have another version.
+    # A host whose line was not recognised may have another version.
     return of_a_part(entry for entry in found if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version"))
 
 

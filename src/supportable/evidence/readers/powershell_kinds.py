@@ -1,8 +1,8 @@
-"""Which cmdlet an object of PowerShell came from: by its type name, by the command above it, or by its properties.
+"""Identifies the cmdlet that a PowerShell object came from, by type name, preceding command or properties.
 
-One table serves exports, JSON, CSV and printed text. Property names are those of Microsoft's pages of the cmdlets, of the stubs in
-dsccommunity/FailoverClusterDsc, and of outputs quoted in public. `Get-Cluster` and `Get-VMHost` are commands of two products each,
-so their names alone decide nothing.
+One table serves CLIXML, JSON, CSV and printed text. Property names follow Microsoft's cmdlet reference, the stubs in
+dsccommunity/FailoverClusterDsc, and published examples. Two products each have a `Get-Cluster` and a `Get-VMHost`, so those names are
+ambiguous.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 
 class Kind(NamedTuple):
-    """One kind of object. Each entry of `telling` names properties that no other kind has together; `|` separates alternatives."""
+    """A kind of object. Each entry in `telling` is a combination of properties unique to this kind; `|` separates alternatives."""
 
     name: str
     type_name: str
@@ -32,7 +32,7 @@ _ONLY_ON_WINDOWS = re.compile(
     "Domain$|AddEvict|AutoAssign|AutoBalancer|BackupInProgress|BlockCache|ClusSvc|ClusterLog|ClusterUpgrade|CrossS|Csv|DrainOnShutdown"
     "|EnableSharedVolumes|FixQuorum|PreferredSite|PreventQuorum|Quarantine|Resiliency|RouteHistory|S2D|SecurityLevel|SharedVolume|Witness"
 )
-"""How further properties of a Windows cluster begin, which tell below `Get-Cluster` and not without it."""
+"""Prefixes of further Windows cluster properties, which are conclusive only in `Get-Cluster` output."""
 _OF_VSPHERE_CLUSTER = "HAEnabled|HAFailoverLevel|HAAdmissionControlEnabled|DrsEnabled|DrsAutomationLevel|DrsMode|EVCMode|VsanEnabled"
 
 KINDS = (
@@ -126,7 +126,7 @@ KINDS = (
     # What the collector writes for a command that succeeded and returned nothing.
     Kind("no-objects", "Supportable.NoObjects"),
 )
-"""The first kind whose properties fit is the one."""
+"""The kinds of objects. The first whose properties match is used."""
 
 _BY_TYPE = {kind.type_name: kind.name for kind in KINDS}
 _BY_COMMAND = {command: kind.name for kind in KINDS for command in kind.command.split()}
@@ -140,7 +140,7 @@ def kind_of_type(name: str) -> str | None:
 
 
 def kind_of_properties(names: Collection[str]) -> str | None:
-    """Return the kind that objects with these properties are.
+    """Return the kind of object that has these properties.
 
     >>> kind_of_properties(["Name", "HAEnabled"]), kind_of_properties(["Name", "S2DEnabled"]), kind_of_properties(["Name"])
     ('vsphere-cluster', 'cluster', None)
@@ -150,12 +150,12 @@ def kind_of_properties(names: Collection[str]) -> str | None:
 
 
 def kind_of_output(file: str, names: Collection[str]) -> str | None:
-    """Return the kind of objects with these properties in an output that is named after its command, or not."""
+    """Return the kind of object, using the command in the output's name if there is one, and the properties."""
     command, shown = command_of(file), set(names)
     # Both give the object of the cluster on some releases of Windows.
     if command in _BY_COMMAND and not (_BY_COMMAND[command] == "spaces-direct" and "S2DEnabled" in shown):
         return _BY_COMMAND[command]
-    # Windows prints the name alone; PowerCLI prints more columns unless somebody chose them.
+    # Windows prints the name alone; PowerCLI prints more columns unless specific ones were selected.
     if command == "get-cluster" and (any(map(_ONLY_ON_WINDOWS.match, shown)) or (shown == {"Name"} and "|" not in file)):
         return "cluster"
     # A host of Hyper-V has neither property.
@@ -170,7 +170,7 @@ def is_known_command(file: str) -> bool:
 
 
 def command_of(file: str) -> str:
-    """Return the command that made the objects: the last of a pipeline that does more than choose and print.
+    """Return the command that produced the objects: the last in the pipeline that does more than select or format.
 
     >>> command_of("a/Get-Cluster_c1_|_Get-ClusterNode|ft_-a")
     'get-clusternode'

@@ -1,8 +1,7 @@
-"""What PowerShell prints (`Format-List`, `Format-Table`) of the cmdlets that are read as CLIXML -> the same observations.
+"""Reads printed output (`Format-List`, `Format-Table`) of the supported PowerShell cmdlets.
 
-In: lists (`Name : Value`) or a table; no sample was at hand, the form is that of Microsoft's pages. Out: what the rules for
-CLIXML say of these objects. The command, where a prompt stands above, or the properties say what the objects are. A value that was
-cut with dots is left out; where a line was not understood, there is no complete list and nothing is absent.
+No sample was available; the format follows Microsoft's cmdlet reference. Objects are identified by the command in the prompt or by their
+properties. Values truncated with dots are dropped. If a line is not recognised, no complete lists or absences are reported.
 """
 
 from __future__ import annotations
@@ -23,21 +22,21 @@ _AGAIN = "export the objects with `Export-Clixml FILE`, or print them again with
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text whose first object is of a kind that is known."""
+    """Match text whose first object is of a kind that is known."""
     lines = plain(evidence.head).decode("utf-8", "replace").split("\n")
     rows, _ = _objects([line.removesuffix("\r") for line in lines[:200]], evidence.name, Understanding(evidence.name, _AGAIN))
     return bool(rows) and _kind(evidence.name, rows[0]) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the objects say; raise `UnreadableEvidence` with the line that kept it from saying that these are all."""
-    # Imported here because most files that this reader is asked about are of another format.
+    """Yield the facts of the objects. Raise `UnreadableEvidence` for the first unrecognised line."""
+    # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell_facts import observed_rows
 
     understanding = Understanding(evidence.name, _AGAIN)
     rows, whole = _objects(lines_of(evidence, _AGAIN), evidence.name, understanding)
     kinds = [_kind(evidence.name, row) for row in rows]
-    # An object that has lost what tells it is of the kind before it.
+    # An object without identifying properties is assumed to be of the preceding kind.
     kind = next(filter(None, kinds), None)
     if kind is not None:
         things = [(kind := own or kind, printed_object(evidence.name, row)) for own, row in zip(kinds, rows, strict=True)]
@@ -50,7 +49,7 @@ def _kind(name: str, row: Row) -> str | None:
 
 
 def _kind_of_table(row: Row) -> str | None:
-    """Return the kind of a default table whose columns are too common to tell by their names alone."""
+    """Identify a default table by its values, because its column names are too common."""
     if list(row) == ["Name", "State", "Node"] and row["State"][0] in ("Online", "Offline", "Failed"):
         return "shared-volume"
     if row.get("Type", ("", 0))[0] == "Node" and "State" in row:
@@ -61,8 +60,8 @@ def _kind_of_table(row: Row) -> str | None:
 
 
 def _objects(lines: list[str], name: str, understanding: Understanding) -> tuple[list[Row], bool]:
-    """Return the objects of a table or of lists, and whether every line was understood."""
-    # Only below its command a table may have one column: else any underlined title would be one.
+    """Return the objects of a table or of lists, and whether every line was recognised."""
+    # Accept a one-column table only after a known command, or any underlined title would match.
     table = table_in(lines, understanding, one_column=is_known_command(name))
     if table is None:
         return _lists(lines, understanding)
@@ -85,10 +84,10 @@ def _lists(lines: list[str], understanding: Understanding) -> tuple[list[Row], b
                 rows.append({})
             rows[-1][last] = (found[2].strip(), number)
         elif _LEFT_OUT.fullmatch(line):
-            # Somebody left properties out, or whole objects.
+            # Properties or whole objects were omitted.
             last, whole = "", False
         elif last and line.startswith("   "):
-            # A long value goes on below itself.
+            # A long value continues on indented lines.
             rows[-1][last] = (rows[-1][last][0] + line.strip(), rows[-1][last][1])
         else:
             understanding.doubt(number)

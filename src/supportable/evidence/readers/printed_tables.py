@@ -1,7 +1,7 @@
-"""A table that PowerShell printed -> its rows, also after a forum took its dashes or drew its blanks together.
+"""Parses tables printed by PowerShell, even if pasting removed the dashes or collapsed the spaces.
 
-In: lines. Out: each row by the names of its columns, and whether every line was one. Cells are cut where the dashes begin; where that
-fails, they are told apart by their forms, if some column has a form that no sentence would fit.
+Cells are split where the dashes start. If that fails, they are matched by value patterns, provided that one column has a pattern that prose
+would not match.
 """
 
 from __future__ import annotations
@@ -11,13 +11,13 @@ import re
 from supportable.evidence.readers.understood import Understanding
 
 Row = dict[str, tuple[str, int]]
-"""Property -> its text and line."""
+"""The text and line number of each property."""
 
 _MAY_BE_EMPTY = (
     "OperationalServers", "QuorumResource", "Organization", "RegisteredUser", "ServerRole", "LastInspectedLogTime", "SerialNumber",
     "CannotPoolReason", "EVCMode",
 )  # fmt: skip
-"""Columns that are empty where there is nothing: without `-Status`, without a witness, without an owner, for an active copy."""
+"""Columns that can be empty, for example without `-Status`, a witness or an owner, or for an active copy."""
 _RESOURCE_TYPES = (
     "Cloud Witness", "DHCP Service", "Distributed Network Name", "Distributed Transaction Coordinator", "File Server", "File Share Witness",
     "Generic Application", "Generic Script", "Generic Service", "Health Service", "IP Address", "IPv6 Address", "Network Name",
@@ -25,7 +25,7 @@ _RESOURCE_TYPES = (
     "SQL Server Availability Group", "Storage Pool", "Storage QoS Policy Manager", "Task Scheduler", "Virtual Machine",
     "Virtual Machine Cluster WMI", "Virtual Machine Configuration", "Virtual Machine Replication Broker",
 )  # fmt: skip
-"""Common types of resources: only by them can a type be told from the group before it, or be completed where dots cut it."""
+"""Common resource types, needed to separate the type from the preceding group name and to complete truncated types."""
 _RESOURCE_STATES = "Online|Offline|Failed"
 _DOTS = ("...", "…")
 _SECOND_TITLES = re.compile(r" *Length +Length(?: +State)? *")
@@ -61,14 +61,14 @@ _FORMS_BESIDE = {
     "CopyQueue": {"Name": r"[^\\]{1,100}\\\S{1,255}"},
     "ResourceType": {"Name": ".{1,200}?", "State": _RESOURCE_STATES},
 }
-"""Forms that are others in a table with this column."""
+"""Overrides for the value patterns in tables that have the given column."""
 _OPTIONAL = ("ServerRole", "OperationalServers", "LastInspectedLogTime")
-# All that `Get-ClusterNode` prints below its titles, which no other table has.
+# `Get-ClusterNode` output without its header line. No other table looks like this.
 _WITHOUT_TITLES = re.compile(rf"\s*---- +----- +---- *\n\S{{1,255}} +(?:{_TELLING['State']}) +Node\b")
 
 
 def table_in(lines: list[str], understanding: Understanding, *, one_column: bool) -> tuple[list[Row], bool] | None:
-    """Return the rows and whether every line was understood; `None` for a text that is no table."""
+    """Return the rows and whether every line was recognised; `None` for text that is not a table."""
     head = _head(lines[:20], _ONE_COLUMN if one_column else _DASHES)
     if head is None:
         return None
@@ -80,7 +80,7 @@ def table_in(lines: list[str], understanding: Understanding, *, one_column: bool
         if not line.strip() or _SECOND_TITLES.fullmatch(line):
             continue
         cells = _cells(line, names, form, starts)
-        # An empty line ends a table; a word after it would be a row with nothing in its other columns.
+        # An empty line ends a table. A single word after it is not a row.
         if rows and not lines[number - 2].strip() and not any(cells[1:]):
             cells = []
         if cells:
@@ -95,21 +95,21 @@ def table_in(lines: list[str], understanding: Understanding, *, one_column: bool
 
 
 def _cells(line: str, names: list[str], form: re.Pattern[str] | None, starts: list[int]) -> list[str]:
-    """Return the cells of a row: by their forms, by the dashes, or by the gaps between them; nothing for a line that is no row."""
+    """Split a row by value patterns, dash positions or gaps. Return an empty list if the line is not a row."""
     found = form.fullmatch(f" {' '.join(line.split())}") if form is not None and len(line) < 4000 else None
     by_form = list(found.groups("")) if found is not None else []
     aligned = _aligned(line, names, starts=starts)
     if "ResourceType" in names:
-        # Names, groups and types have blanks, so that the dashes know better, if a state stands under its title.
+        # Names, groups and types contain spaces, so prefer the dash positions if the State column lines up.
         state = dict(zip(names, aligned, strict=False)).get("State", "Online")
         return (aligned if re.fullmatch(rf"(?:{_RESOURCE_STATES}) ?(?:Pending)?", state) else []) or by_form
-    # Numbers are set to the right, and a name that somebody replaced moves the rest of its row.
+    # Numbers are right-aligned, and a manually replaced name shifts the rest of its row.
     apart = re.split(r"\s{2,}|\t", line.strip())
     return by_form or aligned or (apart if starts and len(apart) == len(names) > 2 else [])
 
 
 def _completed(name: str, cell: str) -> str:
-    """Return the type of a resource that dots cut, if only one begins so."""
+    """Complete a resource type that was truncated with dots, if only one type matches."""
     if name != "ResourceType" or not cell.endswith(_DOTS):
         return cell
     fitting = [kind for kind in _RESOURCE_TYPES if kind.startswith(cell.rstrip(".…"))]
@@ -117,13 +117,13 @@ def _completed(name: str, cell: str) -> str:
 
 
 def _goes_on(kind: str, line: str) -> bool:
-    """Whether a line that is no row may hold the rest of the type above it, as `-Wrap` and mail programs break it."""
+    """Whether a non-row line may continue the type above it, as wrapped by `-Wrap` or by email."""
     longer = (name.removeprefix(kind).split()[0] for name in _RESOURCE_TYPES if name.startswith(f"{kind} "))
     return bool(kind) and any(word in line for word in longer)
 
 
 def _head(lines: list[str], dashes: re.Pattern[str]) -> tuple[int, list[str], list[int]] | None:
-    """Return how many lines stand above the rows, the names of the columns, and where these begin if dashes show it."""
+    """Return the number of lines before the rows, the column names, and the column offsets if there are dashes."""
     for at, line in enumerate(lines):
         if dashes.fullmatch(line):
             starts = [found.start() for found in re.finditer("-+", line)]
@@ -141,7 +141,7 @@ def _titles(line: str) -> list[str]:
 
 
 def _form(names: list[str]) -> re.Pattern[str] | None:
-    """Return what a row looks like with one blank before each cell, if the columns tell."""
+    """Return the pattern of a row with one space before each cell, if the columns are distinctive enough."""
     if not 1 < len(names) == len(_FORMS.keys() & names) or _TELLING.keys().isdisjoint(names):
         return None
     forms = _FORMS | {name: form for beside in names for name, form in _FORMS_BESIDE.get(beside, {}).items()}
@@ -153,7 +153,7 @@ def _cut(line: str, starts: list[int]) -> list[str]:
 
 
 def _aligned(line: str, names: list[str], *, starts: list[int]) -> list[str]:
-    """Return the cells if each column has a value that begins there: any other line is no row, or was wrapped."""
+    """Return the cells if every value starts at its column offset. Otherwise the line is wrapped or is not a row."""
     if not starts or any(start and line[start - 1 : start].strip() for start in starts):
         return []
     cells = _cut(line, starts)

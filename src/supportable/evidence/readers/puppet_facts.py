@@ -1,8 +1,7 @@
-"""Facts of Puppet (`facter --json`, `puppet facts show`) -> observations about one machine.
+"""Reads Puppet facts (`facter --json`, `puppet facts show`): host name, operating system, architecture, and hypervisor or hardware.
 
-In: JSON of one machine; real samples are the Windows servers of facterdb. Out: name, operating system, architecture, hypervisor or
-hardware. `networking.domain` is a DNS suffix, not the domain the machine belongs to; and the manufacturer of a virtual machine is
-whoever made its firmware, so that hardware is reported of physical machines only.
+The real samples are facterdb's Windows servers. `networking.domain` is ignored, because it is a DNS suffix and not domain membership.
+Hardware is reported only for physical machines, because a virtual machine's manufacturer is that of its firmware.
 """
 
 from __future__ import annotations
@@ -23,25 +22,25 @@ from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unrecognis
 from supportable.files.yaml_nodes import Node, Scalar
 
 _FACT = re.compile(rb'"(?:facterversion|aio_agent_version|is_virtual)"\s{0,4}:')
-# Facter's names of distributions (os.name) -> ID of os-release.
+# Whether each `os.windows.installation_type` is Server Core.
 _INSTALLATIONS = {"Server": False, "Server Core": True}
 # EditionID of HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion, which `os.windows.edition_id` repeats.
 _EDITIONS = {"ServerStandard": "standard", "ServerDatacenter": "datacenter", "ServerEnterprise": "enterprise"}
 # lib/facter/facts/linux/cloud/provider.rb.
 _CLOUDS = {"azure": "azure", "aws": "aws", "gce": "google-cloud"}
-# The address from which a machine in Azure gets its own; Microsoft owns it, and only Azure's platform answers from it
+# Azure's DHCP server address, which Microsoft owns and only the Azure platform uses
 # (learn.microsoft.com/azure/virtual-network/what-is-ip-address-168-63-129-16).
 _AZURE_DHCP = "168.63.129.16"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """JSON with a fact of Facter near its beginning."""
+    """Match JSON with a fact of Facter near its start."""
     head = plain(evidence.head)
     return opens_object(head) and _FACT.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the facts say; raise `UnreadableEvidence` when it is not JSON."""
+    """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
     return said_by(evidence, _document, again="run `facter --json` again and save its output")
 
 
@@ -97,7 +96,7 @@ def _windows(facts: Node, file: str, machine: str) -> Iterator[Observation]:
         )
     version = scalar(facts, "kernelversion")
     number = re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}\.([0-9]{4,6})", version.text) if version is not None else None
-    # Windows 2012 R2 told old programs that it was 6.2.9200, so a number counts only beside the release that it belongs to.
+    # Windows 2012 R2 reports 6.2.9200 to old programs, so a build is used only if it matches the release.
     if version is not None and number is not None and BUILDS.get(int(number[1]), ("", ""))[1] == release:
         yield Observation(field="nodes.os.build", value=version.text, source=_source(file, version, "kernelversion"), item=machine)
 

@@ -1,6 +1,6 @@
-"""`pveversion`, with or without `-v` -> what its packages show of the machine.
+"""Reads the packages listed by `pveversion`, with or without `-v`.
 
-No sample may be kept here; the forms are those of bin/pveversion in proxmox/pve-manager.
+No sample can be redistributed; the formats follow bin/pveversion in proxmox/pve-manager.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ _PACKAGE = re.compile(r"([a-z][a-z0-9.+-]{1,80})(?:/|: )([0-9][\w.+~:-]{0,80})(?
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the version of one of the two main packages."""
+    """Match text with the version of one of the two main packages."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 

@@ -1,6 +1,6 @@
-"""Reads the results of queries against SQL Server, MariaDB with Galera, PostgreSQL and Oracle, with the version lines between them.
+"""Reads query results from SQL Server, MariaDB with Galera, PostgreSQL and Oracle, and any version lines between them.
 
-No sample may be kept here; the layouts are those of the clients' outputs quoted in public. `result_tables` finds the rows.
+No sample can be redistributed; the layouts follow published client output. `result_tables` finds the rows.
 """
 
 from __future__ import annotations
@@ -33,14 +33,14 @@ _FORMS = {
     "clusterdatabase": "(?i:true|false)",
 }
 _COLUMNS = Columns({title: re.compile(form) for title, form in _FORMS.items()}, sql_server_results.PHRASES)
-# Programs that take the log without being a standby, and the names that subscriptions usually have.
+# Programs that stream the log without being a standby, and typical subscription names.
 _NO_STANDBY = re.compile(r"pg_(?:basebackup|receive|recvlogical)|barman|debezium|(?:.*_|my)?sub(?:scription)?(?:[_0-9]|$)", re.IGNORECASE)
 _OF_REPLICATION = {"sentlsn", "replaylsn", "latestendlsn", "clientaddr", "senderhost"}
 _LISTING = frozenset(("replicaservername", "membertypedesc", "nodeincomingaddress"))
 _AGAIN = "run the query again and save its output"
 _HEAD = 500
 _LONGEST = 20_000
-"""The lines that are searched for results; what follows is a log or a dump."""
+"""The maximum number of lines searched for results. Anything longer is a log or a dump."""
 
 
 def _postgresql_version(row: Row, file: str) -> Iterator[Observation]:
@@ -74,13 +74,13 @@ def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterato
 
 
 def _in_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | Listed], list[Result]]:
-    """Return the servers and the other facts that the results tell, and the results."""
+    """Return the servers, the other facts, and the parsed results."""
     results = results_in(lines[:_LONGEST], _COLUMNS)
     for result in results:
         result.whole = result.whole and len(lines) <= _LONGEST
     results += sql_server_results.by_values(lines[:_LONGEST], _COLUMNS, results)
     rows, text = [row for result in results for row in result.rows], "\n".join(lines[:_LONGEST])
-    # MySQL's `Server version:` has the same title but for its spelling.
+    # MySQL's `Server version:` normalises to the same title, so require PostgreSQL's spelling.
     servers = list(_row_servers(rows, file, postgresql="server_version" in text))
     servers += sql_server_results.property_servers(results, file, asked="serverproperty" in text.lower())
     facts = [*galera.galera_facts(results, file), *sql_server_results.cluster_facts(results, file)]
@@ -88,7 +88,7 @@ def _in_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Obs
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that begins with a result that tells something, or that names the servers beside their versions."""
+    """Match text that starts with a result containing facts, or with server names next to their versions."""
     # The titles of `SELECT *` in sqlcmd, and their dashes, are longer than the usual head.
     lines = plain(evidence.data[:65536]).decode("utf-8", "replace").split("\n", _HEAD)[:_HEAD]
     servers, facts, results = _in_results(lines, evidence.name)
@@ -96,7 +96,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the results and the version lines say."""
+    """Yield the facts from the results and the version lines."""
     lines = lines_of(evidence, _AGAIN)
     servers, facts, results = _in_results(lines, evidence.name)
     servers += sql_server_version.servers_in(lines, evidence.name, sql_server_results.machines_by_line(results))

@@ -1,6 +1,6 @@
-"""What every reader is: a format it recognises by content, and a function from bytes to observations.
+"""The reader interface: a test that recognises a format, and a function from bytes to observations.
 
-A reader reports what the evidence says, never what it means for support. It knows no policy and no other reader.
+A reader reports what the evidence contains, never what that means for support. It knows nothing about policies.
 """
 
 from __future__ import annotations
@@ -12,14 +12,14 @@ from supportable.facts.fact import Collected, Listed, Observation, Source, Unrec
 from supportable.facts.tuples import NamedTuple
 
 RUNS, SECONDARY, INSTALLED = range(3)
-"""The ranks of hints: the cluster runs it; it runs, but may only serve another application; it is only there on a machine."""
+"""Hint ranks: the cluster runs it; it runs but may only serve another application; it is only installed."""
 
 
 class Hint(NamedTuple):
-    """An observation that holds only if the cluster's application is among `applications`, and the field of `needs` has that value.
+    """An observation that applies only if the cluster's application is in `applications` and the field in `needs` has that value.
 
-    One that is `INSTALLED` gives way to any other source of its field. A hint about `workload.product` says that one of its
-    `applications` is there; without any, that a complete list of resources shows none. `evidence/hints.py` decides them.
+    An `INSTALLED` hint yields to any other source for its field. A hint for `workload.product` means that one of its `applications` is
+    present or, if there are none, that a complete resource list shows no application. `evidence/hints.py` resolves hints.
     """
 
     field: str
@@ -34,12 +34,11 @@ class Hint(NamedTuple):
 
 
 Found = Observation | Listed | Waiver | Collected | Words | Unrecognised | Hint
-"""What a reader may find: facts, exceptions that an issuer granted in writing, what the manifest of a bundle says, words
-that a person typed, what no value of a field stands for, and hints."""
+"""Anything that a reader can yield."""
 
 
 class Evidence(NamedTuple):
-    """One file somebody collected: its name as the user knows it (never an absolute path) and its bytes."""
+    """An evidence file: its display name (never an absolute path) and its bytes."""
 
     name: str
     data: bytes
@@ -51,10 +50,10 @@ class Evidence(NamedTuple):
 
 
 class Reader(NamedTuple):
-    """One format.
+    """A reader for one format.
 
-    `recognises` looks at content only and must be cheap; `read` yields what it finds and raises `UnreadableEvidence`
-    with a line when the file is damaged. What it yielded before it raised still counts.
+    `recognises` must be cheap. `read` yields its findings, and raises `UnreadableEvidence` with a line number if the file is damaged.
+    Findings yielded before the exception are kept.
     """
 
     name: str
@@ -62,4 +61,4 @@ class Reader(NamedTuple):
     recognises: Callable[[Evidence], bool]
     read: Callable[[Evidence], Iterable[Found]]
     by_beginning: bool = False
-    """Whether the facts stand at the beginning, as in a log that starts with its program, so that a file of any size can be read."""
+    """Whether the facts are at the start of the file, as in a server's startup log, so that oversized files can be read too."""

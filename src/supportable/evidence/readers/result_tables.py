@@ -1,7 +1,7 @@
-"""Finds the results of queries in a text, in the layouts of SSMS, sqlcmd, psql, mysql, SQL*Plus and CSV.
+"""Finds query results in text, in the layouts of SSMS, sqlcmd, psql, mysql, SQL*Plus and CSV.
 
-The caller names the columns that it knows, each with the form of its values. A line with a known title starts a table; a known title
-beside a value of its form is a pair (`SHOW STATUS`, `\\G`, psql's expanded layout). Cells of another form are left out of their row.
+The caller provides the known columns, each with a value pattern. A line with a known title starts a table. A known title followed by a
+matching value is a pair, as in `SHOW STATUS` and the vertical layouts of mysql and psql. Cells that do not match their pattern are dropped.
 """
 
 from __future__ import annotations
@@ -37,17 +37,17 @@ Row = dict[str, Cell]
 
 @dataclass
 class Result:
-    """The rows of one result. It is `whole` if every line was a row, no filter was seen, and a footer counts as many."""
+    """The rows of one result. It is `whole` if every line was a row, the query had no filter, and any footer's count matches."""
 
     titles: list[str]
     rows: list[Row] = field(default_factory=list)
     whole: bool = True
     stray: int | None = None
-    """The first line among the rows that is none."""
+    """The number of the first line among the rows that is not a row."""
 
 
 class Columns(NamedTuple):
-    """The known columns with the forms of their values, and a pattern of the values that contain blanks."""
+    """The known columns with the patterns of their values, and a pattern of the values that contain spaces."""
 
     forms: Mapping[str, re.Pattern[str]]
     phrases: str
@@ -57,12 +57,12 @@ class Columns(NamedTuple):
         return title in self.forms and self.forms[title].fullmatch(text) is not None
 
     def words(self, line: str) -> list[str]:
-        """Split a line at blanks, but not inside a known phrase."""
+        """Split a line at spaces, but not inside a known phrase."""
         return [word[0] for word in re.finditer(rf"(?:{self.phrases})(?!\S)|\S+", line)]
 
 
 def title_of(text: str) -> str:
-    """Return a title without case, blanks and underscores.
+    """Return a title without case, spaces and underscores.
 
     >>> title_of("Server Name"), title_of("@@GLOBAL.wsrep_on")
     ('servername', 'wsrepon')
@@ -87,12 +87,12 @@ def split(line: str, separator: str) -> list[str]:
 
 
 def separator_of(line: str) -> str:
-    """Return the character between the cells of a line, or nothing where blanks divide them."""
+    """Return the character between the cells of a line, or nothing where spaces divide them."""
     return next((separator for separator in _SEPARATORS if separator in line.strip()), "")
 
 
 class _Layout(NamedTuple):
-    """How the lines of a table are divided: by a separator, at the `starts` of its dashes, or at blanks."""
+    """How a table's lines are split: by a separator, at the `starts` of its dashes, or at spaces."""
 
     titles: list[str]
     separator: str
@@ -120,7 +120,7 @@ def _cut(line: str, starts: Sequence[int]) -> list[str]:
 
 
 def _layout(line: str, below: str, columns: Columns) -> _Layout | None:
-    """Return the layout of the table that this line is the head of."""
+    """Return the table layout if this line is a header, or `None`."""
     separator, starts = separator_of(line), []
     ruled = _RULE.fullmatch(below) is not None
     if separator:
@@ -252,5 +252,5 @@ def results_in(lines: Sequence[str], columns: Columns) -> list[Result]:
 
 
 def filled_lines(lines: Sequence[str]) -> Iterator[tuple[int, str]]:
-    """Yield the lines that are not empty, with their numbers; an endless one is cut."""
+    """Yield the non-empty lines with their numbers, truncating very long ones."""
     return ((number, line[:_LONGEST_LINE].rstrip()) for number, line in enumerate(lines, 1) if line.strip().strip(",;"))

@@ -1,7 +1,6 @@
-"""`saptune --format json status` -> whether the machine is virtual, and under what.
+"""Reads the virtualization type from `saptune --format json status`.
 
-In: JSON of one run; the real sample is a fixture of the Trento agent. Out: `virtualization`, which `saptune` takes from
-`systemd-detect-virt`; the rest is about tuning and says nothing of a deployment.
+The real sample is a fixture of the Trento agent. `saptune` takes the value from `systemd-detect-virt`. The tuning data is ignored.
 """
 
 from __future__ import annotations
@@ -19,13 +18,13 @@ _SAPTUNE = re.compile(rb'"argv"\s{0,4}:\s{0,4}"saptune |saptune_status\.schema\.
 
 
 def recognises(evidence: Evidence) -> bool:
-    """JSON of a run of `saptune`."""
+    """Match JSON of a run of `saptune`."""
     head = plain(evidence.head)
     return opens_object(head) and _SAPTUNE.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what it says of virtualisation; raise `UnreadableEvidence` when it is not JSON."""
+    """Yield what it says of virtualisation; raise `UnreadableEvidence` for invalid JSON."""
     tree = read_json(evidence, "run `saptune --format json status` again and save its output")
     value = scalar(tree, "result", "virtualization")
     if value is not None:

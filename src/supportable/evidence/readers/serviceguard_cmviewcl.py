@@ -1,8 +1,7 @@
-"""`cmviewcl` of HP Serviceguard -> observations about the cluster service, the cluster's name, and its nodes.
+"""Reads HP Serviceguard's `cmviewcl`, as a table or with `-f line`: the cluster service, its name and its nodes.
 
-In: one output, `-f line` (`name=...`, `node:NAME|status=up`) or the table (`CLUSTER STATUS`, `NODE STATUS STATE`); from "Managing
-Serviceguard", chapter 7, and public scripts that read the lines, no sample was at hand. Out: service, name, and all nodes, which the
-command shows whether they are up or not. Packages may list nodes too, below themselves: only nodes of the cluster count.
+No sample was available; the format follows "Managing Serviceguard", chapter 7, and public scripts. The command shows all nodes, whether up
+or down. Nodes listed under packages are not counted.
 """
 
 from __future__ import annotations
@@ -30,13 +29,13 @@ _LATEST = "run `cmviewcl -v -f line` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with a line of a node, or with the titles of the nodes and of another table."""
+    """Match text with a line of a node, or with the headers of the nodes and of another table."""
     head = plain(evidence.head)
     return _LINES.search(head) is not None or (_NODES.search(head) is not None and _TABLE.search(head) is not None)
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the output says; raise `UnreadableEvidence` when it is not text."""
+    """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _LATEST)
     in_lines = _LINES.search(plain(evidence.head)) is not None
     name, first, nodes = _of_lines(lines) if in_lines else _of_table(lines)
@@ -45,9 +44,9 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     if words is not None:
         yield Observation("cluster.name", words, Source(evidence.name, name[1], "cluster"))
     understanding = Understanding(evidence.name, _LATEST)
-    # What is said of the cluster stands above its nodes: without any of it the beginning is lost.
+    # Cluster attributes precede the nodes, so without them the start is missing.
     begins = bool(name[1]) or (in_lines and any(line.startswith(("id=", "status=", "state=")) for line in lines[: first - 1]))
-    # A package that may run on a node which is not listed shows that the end is.
+    # If a package can run on an unlisted node, the end is missing.
     ends = all((found[1] or found[2]) in nodes for line in lines if (found := _MAY_RUN_ON.match(line.strip())) is not None)
     whole = begins and ends and understanding.of(numbered(lines), _PAIR if in_lines else _ROWS)
     yield from nodes_named(nodes, Source(evidence.name, first, "nodes"), whole=whole)
@@ -72,7 +71,7 @@ def _of_lines(lines: list[str]) -> _Read:
 def _of_table(lines: list[str]) -> _Read:
     name, first, nodes = ("", 0), 0, dict[str, None]()
     top = [line.split() for line in lines if line.strip()][:2]
-    # Only the cluster has a row of two columns right above the titles of a node.
+    # Only the cluster has a row of two columns right above the headers of a node.
     table, rows = "cluster" if top[1:] == [["NODE", "STATUS", "STATE"]] and len(top[0]) == 2 else "", 1
     for number, line in enumerate(lines, 1):
         words = line.split()
@@ -89,7 +88,7 @@ def _of_table(lines: list[str]) -> _Read:
             nodes[machine_name(row[1])] = None
             rows += 1
     if not rows:
-        # Titles without a row: the text breaks off, and a node is lost.
+        # A header without a row means that the text is truncated and a node is missing.
         nodes[""] = None
     return name, first or 1, nodes
 

@@ -1,8 +1,7 @@
-"""Which service name belongs to which cluster product, each with the source that names it.
+"""Maps Windows service names to values of `cluster.service`, each with its source.
 
-In: the name of a Windows service or daemon. Out: the value of `cluster.service`. Only names that a source gives are here
-(policy landscape, section 6.3); a product of which sources give only processes or commands is not recognised by a service.
-A replicator under a cluster (SIOS DataKeeper, Double-Take) is no cluster service and is not here.
+Only names from a cited source are listed, so products whose sources mention only processes or commands are missing. Replication software
+(SIOS DataKeeper, Double-Take) is not a cluster service.
 """
 
 from __future__ import annotations
@@ -11,7 +10,7 @@ from typing import NamedTuple
 
 
 class Signature(NamedTuple):
-    """One service name, compared without regard to case, the product it belongs to, and who says so."""
+    """A case-insensitive service name, its product, and the source for that mapping."""
 
     service: str
     product: str

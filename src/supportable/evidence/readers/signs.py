@@ -1,4 +1,4 @@
-"""Names of resource agents, resource types, cluster properties, packages and kernels -> what the packs' table `signs` says they show."""
+"""Converts the names of resource agents, resource types, properties, packages and kernels to facts, using the `signs` table."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ _Facts = Iterable[tuple[str, Value | _Absent]]
 def shown_by(
     kind: str, named: Iterable[tuple[str, Source]], *, whole: bool = False, machine: str = THIS_MACHINE
 ) -> Iterator[Observation | Hint]:
-    """Yield what these names show; `whole` says that they are those of all resources of the cluster.
+    """Yield the facts that these names indicate. `whole` means that they cover all resources of the cluster.
 
-    That the application has no rules of its own follows only from a whole list in which every name is known.
+    "No application with its own rules" is inferred only from a complete list in which every name is known.
     """
     first: dict[str, Source] = {}
     for name, source in named:
@@ -64,7 +64,7 @@ def release_numbered(series: str, version: str) -> str | None:
 
 
 def agent_name(written: str) -> str:
-    """Return a resource agent as `class:provider:type` or `class:type`; `crm` leaves out what is usual.
+    """Normalise a resource agent to `class:provider:type` or `class:type`. `crm` omits the default class and provider.
 
     >>> agent_name("ocf::heartbeat:IPaddr2"), agent_name("IPaddr2"), agent_name("ocf:IPaddr2"), agent_name("systemd::nginx")
     ('ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'systemd:nginx')

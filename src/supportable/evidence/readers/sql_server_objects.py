@@ -1,8 +1,8 @@
-"""Objects about SQL Server -> its version and edition from the registry, and its availability groups.
+"""Extracts SQL Server's version and edition from the registry, and its availability groups from dbatools.
 
-In: the `Setup` key of each instance (`Get-ItemProperty`, or as the collector writes it), and what `Get-DbaAvailabilityGroup` and
-`Get-DbaAgReplica` of dbatools return. The registry writes the service pack into the second number (13.3.6300.2), where the server
-itself says 13.0.6300.2. An instance that serves a backup or monitoring tool is not what the cluster runs.
+The inputs are each instance's `Setup` key (from `Get-ItemProperty` or the collector), `Get-DbaAvailabilityGroup` and `Get-DbaAgReplica`.
+The registry puts the service pack in the second number (13.3.6300.2), whereas the server reports 13.0.6300.2. Clustered instances take
+precedence, because others may only serve a backup or monitoring tool.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _CLUSTER_TYPES = {"wsfc": "mscs"}
 
 
 def sql_server(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
-    """Yield what the objects of one output say."""
+    """Yield the facts from the objects of one output."""
     instances = objects["sql-instance"]
     clustered = [instance for instance in instances if instance.word("ClusterName") or instance.word("HADR_Enabled") == "1"]
     for instance in clustered or [instance for instance in instances if not instance.word("Edition").startswith("Express")]:
@@ -75,7 +75,7 @@ def _group(group: Thing) -> Iterator[Observation]:
 
 
 def _replicas(replicas: Sequence[Thing]) -> Iterator[Observation]:
-    """Yield how many replicas each group has, if its primary is among them; every instance that was asked lists them again."""
+    """Yield each group's number of replicas, if its primary is listed. Each queried instance repeats the replicas."""
     command = "Get-DbaAgReplica"
     groups: dict[str, dict[str, Thing]] = {}
     for replica in replicas:

@@ -1,4 +1,4 @@
-"""Gives the meaning of SQL Server's results: `SERVERPROPERTY`, the views of availability groups and `sys.dm_hadr_cluster_members`."""
+"""Interprets SQL Server query results: `SERVERPROPERTY`, the availability group views and `sys.dm_hadr_cluster_members`."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _GROUP_FLAGS = {
     "iscontained": "workload.contained_availability_group",
     "isdistributed": "workload.distributed_availability_group",
 }
-# Columns that are known by their values where their titles are missing or are somebody's own.
+# Columns that can be identified by their values if their titles are missing or aliased.
 _BY_VALUE = {
     "productversion": r"(?:9|1[0-9])\.[05]0?\.[0-9]{4}\.[0-9]{1,3}",
     "productlevel": "RTM|SP[1-4]",
@@ -43,9 +43,9 @@ COLUMNS = {
     "clustertypedesc": "(?i:wsfc|external|none)",
     "roledesc": "PRIMARY|SECONDARY|RESOLVING",
 }
-"""The columns that are read, with the forms of their values."""
+"""The columns that are read, with the patterns of their values."""
 PHRASES = rf"{_EDITION}|File Share Witness|Cloud Witness|Cluster Disk [0-9]{{1,3}}|[0-9]{{4}}-[0-9-]{{5}} [0-9:.]{{8,16}}"
-"""The values that contain blanks."""
+"""The values that contain spaces."""
 
 _MODES = {"0": "ASYNCHRONOUS_COMMIT", "1": "SYNCHRONOUS_COMMIT", "4": "CONFIGURATION_ONLY"}
 _KEYWORD = re.compile(r"PRIMARY|SECONDARY|RESOLVING|AUTOMATIC|MANUAL|EXTERNAL|(?:DIS)?CONNECTED|NULL|[0-9]+")
@@ -53,7 +53,7 @@ _TELLING_VALUE = re.compile(r"RTM|SP[1-4]| Edition|_COMMIT|_ONLY|_NODE|_WITNESS"
 
 
 def by_values(lines: Sequence[str], columns: Columns, results: Sequence[Result]) -> list[Result]:
-    """Add the cells that their values identify to the rows, and return the rows that stand under no known title; those are never all."""
+    """Add cells identified by their values to the rows. Return rows without a known header as an incomplete result."""
     rows = {cell.line: row for result in results for row in result.rows for cell in row.values()}
     loose = Result([], whole=False)
     before_mode: dict[int, str] = {}
@@ -72,7 +72,7 @@ def by_values(lines: Sequence[str], columns: Columns, results: Sequence[Result])
             if "membertypedesc" in cells and texts[0] != cells["membertypedesc"].text:
                 cells["membername"] = Cell(texts[0], number)
             loose.rows.append(cells)
-    # The name before the mode is the replica's if each row has another.
+    # The name before the mode is the replica name if it differs in every row.
     if len(set(before_mode.values())) == len(before_mode) > 1 and all(re.fullmatch(_INSTANCE, text) for text in before_mode.values()):
         for row, number in ((row, _first_line(row)) for row in loose.rows if "availabilitymodedesc" in row):
             row["replicaservername"] = Cell(before_mode[number], number)
@@ -97,7 +97,7 @@ def machines_by_line(results: Sequence[Result]) -> dict[int, str]:
 def property_servers(results: Sequence[Result], file: str, *, asked: bool) -> Iterator[Server]:
     """Yield a server for each row of properties.
 
-    Files have a `ProductVersion` too: alone it counts only if `SERVERPROPERTY` was `asked`.
+    Files also have a `ProductVersion`, so on its own it counts only if the text mentions `SERVERPROPERTY` (`asked`).
     """
     for row in (row for result in results for row in result.rows):
         properties = row.keys() & {"productversion", "productlevel", "productupdatelevel", "edition", "isclustered", "ishadrenabled"}
@@ -150,7 +150,7 @@ def _members(result: Result, file: str) -> Iterator[Observation | Listed]:
 
 
 def _groups(rows: Sequence[Row], file: str) -> Iterator[Observation]:
-    """Yield the kinds of the groups: a kind counts if one group is of it. A distributed group has no cluster of its own."""
+    """Yield the kinds of availability groups; one group of a kind is enough. A distributed group has no cluster of its own."""
     for title, field in _GROUP_FLAGS.items():
         matching = [row for row in rows if title in row and (len(row.keys() & {*_GROUP_FLAGS, "clustertypedesc"}) > 1 or "agname" in row)]
         matching = matching or [row for row in rows if title == "basicfeatures" and title in row]

@@ -1,7 +1,7 @@
-"""Reads `SELECT @@VERSION` of SQL Server and the start of its error log: release, version, edition, updates, and the machine below.
+"""Reads SQL Server's `SELECT @@VERSION` and the start of its error log: release, version, edition, updates and machine.
 
-No sample was at hand; the form is that of Microsoft's page on @@VERSION and of outputs in public notes. The updates are those in brackets
-(`SP2-CU15-GDR`); `RTM` is none. `(Hypervisor)` also stands where the machine is a host of virtual machines, so it is not read.
+No sample was available; the format follows Microsoft's @@VERSION page and published examples. The updates are in parentheses
+(`SP2-CU15-GDR`), and `RTM` means none. `(Hypervisor)` is ignored, because it also appears on hosts.
 """
 
 from __future__ import annotations
@@ -43,12 +43,12 @@ _SERVER_NAME = re.compile(r"Server name is '([^'\n]{1,255})'")
 _CLUSTER_NODE = re.compile(r"Local Windows Server Failover Clustering node (?:started|is online)")
 _UPDATES = {"SP": "workload.service_pack", "CU": "workload.cumulative_update"}
 _LOG_START = 200_000
-"""The characters after a version in which a log tells about its machine."""
+"""The number of characters after a version that are searched for facts about the machine."""
 _AGAIN = "run `SELECT @@VERSION` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the name, the release and the version of SQL Server, or with the last line, which no other product prints."""
+    """Match text with the name, the release and the version of SQL Server, or with the last line, which no other product prints."""
     head = plain(evidence.head).decode("utf-8", "replace")
     return (_VERSION.search(head) or _LAST_LINE.search(head)) is not None
 
@@ -71,7 +71,7 @@ def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> 
         part = text[start : min(versions[at + 1].start() if at + 1 < len(versions) else len(text), start + _LOG_START)]
         if found.re is _VERSION:
             facts += _version(found, source)
-        # What follows stands in the same line or in the three below it, by the tool that printed it.
+        # The edition and operating system are on the same line or the next three, depending on the client.
         count = 4 + found[0].count("\n") if found.re is _VERSION else 1
         for number, words in enumerate(part.split("\n", count)[:count], line):
             facts += _edition_and_system(words, source._replace(line=number), found[4] if found.re is _VERSION else "")
@@ -129,7 +129,7 @@ def _edition_and_system(line: str, source: Source, version: str) -> Iterator[Obs
     elif (kernel := _WINDOWS_NT.search(line)) and int(kernel[2]) in BUILDS and not _ON_DESKTOPS.search(line):
         if kernel[2] == _BUILD_FOR_OLD_PROGRAMS and not _knows_later_windows(version):
             return
-        # The build says more than the version before it.
+        # The build number is more specific than the NT version before it.
         release = BUILDS[int(kernel[2])][1]
         yield Observation(field="nodes.os.release", value=release, source=source, item=THIS_MACHINE, written=f"Build {kernel[2]}")
 

@@ -1,7 +1,7 @@
-"""The section `# Virtualization` of a supportconfig's `basic-environment.txt` -> whether the machine is virtual, and under what.
+"""Reads the `# Virtualization` section of a supportconfig's `basic-environment.txt`.
 
-No sample may be kept here; the form is that which SUSE's own analysis patterns quote. `Hypervisor: None` says only that the script found
-none, so manufacturer and model are read as from any firmware. A host of Xen names its hypervisor too, and is no virtual machine.
+No sample can be redistributed; the format follows SUSE's analysis patterns. `Hypervisor: None` means only that the script detected none, so
+the manufacturer and model are checked as well. A Xen host also reports a hypervisor but is not a virtual machine.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ _PAIR = re.compile(r"(Manufacturer|Hardware|Hypervisor|Identity|Type): {1,20}(\S
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the lines on hypervisor and identity."""
+    """Match text with the lines on hypervisor and identity."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the section says."""
+    """Yield the facts from the section."""
     lines = unbroken(lines_of(evidence, "run supportconfig again"), _PAIR)
     values = {pair[1]: Told(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))}
     found = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []

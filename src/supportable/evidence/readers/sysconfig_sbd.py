@@ -1,6 +1,6 @@
-"""`/etc/sysconfig/sbd` -> how many disks SBD uses, which counts only where other evidence says that SBD is in use.
+"""Reads the number of SBD disks from `/etc/sysconfig/sbd`. It applies only if other evidence shows that SBD is in use.
 
-The real samples are those of crmsh and Trento. The file is read by a shell, so the last assignment wins; disks are separated by semicolons.
+The real samples are from crmsh and Trento. A shell sources the file, so the last assignment wins. Semicolons separate the disks.
 """
 
 from __future__ import annotations
@@ -19,17 +19,17 @@ _IN_USE = ("cluster.sbd", True)
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text that sets one of SBD's variables."""
+    """Match text that sets one of SBD's variables."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Hint]:
-    """Yield the number of disks. Without the variable there is none, if the text is the file itself and all of it was understood."""
+    """Yield the number of disks. Without the variable it is 0, provided that this is the original file and every line is recognised."""
     lines = [line.strip() for line in lines_of(evidence, "collect `/etc/sysconfig/sbd` again")]
     number = max((number for number, line in enumerate(lines, 1) if "SBD_DEVICE=" in line and not line.startswith("#")), default=0)
     if number and (devices := _DEVICES.fullmatch(lines[number - 1])):
         disks = [disk.strip() for disk in devices[2].split(";") if disk.strip()]
-        # A path that stands twice is one disk, or two whose names were masked.
+        # A repeated path is ambiguous: it can be one disk, or two with masked names.
         if len(set(disks)) == len(disks):
             yield Hint("cluster.sbd_devices", len(disks), Source(evidence.name, number, "SBD_DEVICE"), needs=_IN_USE)
     elif not number and evidence.name.endswith(("sysconfig/sbd", "default/sbd")) and all(map(_ASSIGNMENT.fullmatch, lines)):

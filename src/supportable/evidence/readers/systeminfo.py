@@ -1,9 +1,8 @@
-"""`systeminfo` of Windows, in any language -> observations about one machine.
+"""Reads Windows `systeminfo` in any language: host name, release, edition, build, architecture, domain, and hypervisor or hardware.
 
-In: one output as text. No sample may be kept here (those in public are of penetration tests), so the form is that of public outputs:
-`OS Name:`, `OS Configuration:` and so on, a value at a column. Out: name, release, edition, build, architecture, role, domain,
-hypervisor or hardware. In other languages the titles are translated and their order stays, so that place and value tell what a line is;
-the role in the domain is translated too, and left out.
+No sample can be redistributed (the public ones come from penetration tests); the format follows published output. In other languages the
+labels are translated but keep their order, so lines are identified by position and value. The domain role is translated too and is then
+skipped.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, Un
 
 _OPENS = re.compile(rb"(?:\A|\n)OS Name:[ \t]{2,60}Microsoft")
 _PAIR = re.compile(r"([A-Z][A-Za-z ()]{3,30}):[ \t]{1,60}(\S.{0,250})")
-# A title, or one more value of the title above, which stands under the first.
+# A label, or an indented further value for the previous label.
 _BEGINS = re.compile(r"[A-Z][\w ()/-]{1,60}:|[ \t]+\S")
 _IN_ANY_LANGUAGE = re.compile(
     rb"\A\s{0,80}(?:[^\n:]{2,60}:[ \t]{1,60}[\w.-]{1,63}\r?\n|(?=[^\n]*\n[^\n]* [Bb]uild ))"
@@ -43,7 +42,7 @@ _ARCHITECTURES = {"x64-based PC": "x64", "X86-based PC": "x86", "Itanium-based P
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with a line `OS Name:` that names a system of Microsoft, or that opens with the same lines in another language."""
+    """Match text with a line `OS Name:` that names a system of Microsoft, or that starts with the same lines in another language."""
     head = plain(evidence.head)
     return _OPENS.search(head) is not None or (_IN_ANY_LANGUAGE.match(head) is not None and _OF_POWERSHELL.search(head) is None)
 
@@ -68,7 +67,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
 
 
 def _rejoined(lines: list[str]) -> list[str]:
-    """Return the lines with name and version of the system whole again, where the next word found no room in the line of a mail."""
+    """Rejoin the operating system name and version lines if email wrapped them."""
     made = list(lines)
     for at, (line, rest) in enumerate(pairwise(lines)):
         if _REST.fullmatch(rest) and _LONG.match(line) and len(line) + len(rest.split()[0]) >= _NARROWEST_MAIL:
@@ -86,7 +85,7 @@ def _titled(lines: list[str], file: str) -> dict[str, Told]:
 
 
 def _translated(lines: list[str], file: str) -> dict[str, Told]:
-    """Return what the lines say under their English titles: the first three, and the two above the architecture."""
+    """Return the values under their English labels: the first three lines, the architecture, and the two lines above it."""
     pairs = [
         Told(found[2].strip(), Source(file, number, found[1]))
         for number, line in unbroken(lines, _LINE_BEGINS)
@@ -107,7 +106,7 @@ def _translated(lines: list[str], file: str) -> dict[str, Told]:
 def _system(values: dict[str, Told], machine: str) -> Iterator[Observation | Unrecognised]:
     caption, version, kind = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
     release = release_in(caption.text) if caption is not None else None
-    # 2003 R2 has the same name as 2003, and only another property tells them apart.
+    # 2003 R2 has the same name as 2003, and only another property distinguishes them.
     if caption is not None and release == "windows-server-2003":
         reason = "`systeminfo` does not distinguish Windows Server 2003 from 2003 R2"
         yield Unrecognised(field="nodes.os.release", reason=reason, source=caption.source, item=machine)
@@ -134,7 +133,7 @@ def _domain(domain: Told | None, role: str, machine: str) -> Iterator[Observatio
     words = plain_words(domain.text) if domain is not None else None
     if domain is None or words is None:
         return
-    # A machine that stands alone shows its workgroup there.
+    # A stand-alone machine shows its workgroup here.
     yield Observation(
         field="nodes.domain", value=ABSENT if role.casefold().startswith("stand") else words.casefold(), source=domain.source, item=machine
     )

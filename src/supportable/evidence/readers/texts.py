@@ -1,7 +1,4 @@
-"""Bytes of a text -> its lines, for the readers of what commands print.
-
-In: UTF-8, or UTF-16 with its mark, as PowerShell writes it with `>`. Out: lines without their ends. A zero byte means that it is no text.
-"""
+"""Decodes command output (UTF-8, or UTF-16 with a byte-order mark) into lines. A NUL byte indicates binary data."""
 
 from __future__ import annotations
 
@@ -14,7 +11,7 @@ _UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 
 
 def plain(data: bytes) -> bytes:
-    """Return a text, or the beginning of one, as UTF-8 without a mark.
+    """Convert text, which may be truncated, to UTF-8 without a byte-order mark.
 
     >>> plain("\\ufeffOS Name".encode("utf-16-le"))
     b'OS Name'
@@ -25,7 +22,7 @@ def plain(data: bytes) -> bytes:
 
 
 def lines_of(evidence: Evidence, again: str) -> list[str]:
-    """Return the lines; raise `UnreadableEvidence`, with `again` as its hint, for what is no text."""
+    """Return the lines without their endings. For binary data, raise `UnreadableEvidence` with `again` as the hint."""
     lines = plain(evidence.data).decode("utf-8", "replace").split("\n")
     for number, line in enumerate(lines, 1):
         if "\0" in line:

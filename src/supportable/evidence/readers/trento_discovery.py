@@ -1,8 +1,8 @@
-"""Discoveries of SUSE's Trento agent -> observations about a cluster or a host.
+"""Reads cluster and host discoveries from SUSE's Trento agent.
 
-In: JSON of one discovery; real samples are the agent's own fixtures. Out: of `ha_cluster_discovery` the options, fencing devices and
-members of the CIB in it; of `host_discovery` the name and architecture of the host. Its `os_version` is a version without
-the system it belongs to, so no release comes of it; and an option that is not among the properties is `ABSENT`, as in a CIB.
+The real samples are the agent's fixtures. `ha_cluster_discovery` gives the options, fencing devices and members; as in a CIB, an unset
+option is `ABSENT`. `host_discovery` gives the host name and architecture, but no release, because `os_version` does not identify the
+distribution.
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ _KIND = re.compile(rb'"discovery_type"\s{0,4}:\s{0,4}"(?:ha_cluster_discovery|ho
 
 
 def recognises(evidence: Evidence) -> bool:
-    """JSON with one of the two kinds of discovery near its beginning."""
+    """Match JSON with one of the two kinds of discovery near its start."""
     head = plain(evidence.head)
     return opens_object(head) and _KIND.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the discovery says; raise `UnreadableEvidence` when it is not JSON."""
+    """Yield the facts from the discovery; raise `UnreadableEvidence` for invalid JSON."""
     return said_by(evidence, _document, again="export the discovery from the agent again")
 
 
@@ -83,7 +83,7 @@ def _cluster(payload: Node, file: str) -> Iterator[Observation | Listed]:
 
 
 def _fencing(configuration: Node, primitives: Items, file: str) -> Iterator[Observation]:
-    """Yield how many fencing devices are configured: those alone, and those inside groups and clones."""
+    """Yield the number of configured fencing devices, including those in groups and clones."""
     agents: list[str | None] = []
     waiting: list[Node] = [node for node in (at(configuration, "Resources"),) if node is not None]
     while waiting:

@@ -1,8 +1,7 @@
-"""What a reader did not understand of a text, and so what it must not conclude from the rest.
+"""Tracks unrecognised lines, so that readers draw no conclusions from incomplete text.
 
-In: the lines of one part of a text, and the forms that its lines may have. Out: whether each has one. "There is none", a count and a
-complete list say something of lines that are not there, so every reader of text gives them only where this says yes; a line
-without a form may be the one that would say otherwise (wrapped by a mail program, cut off, or written by a newer version).
+An absence, a count or a complete list depends on what the text does not contain. Readers report these only if every relevant line matches a
+known pattern, because a wrapped, truncated or newer line could change the result.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ from supportable.evidence.readers.reader import Found, Hint
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
 
 Line = tuple[int, str]
-"""The number of a line, from 1, and its text."""
+"""A 1-based line number and the line's text."""
 
 _COUNTS = (
     "cluster.fencing_devices",
@@ -29,7 +28,7 @@ _Form = re.Pattern[str] | Callable[[str], object]
 
 
 class Understanding:
-    """The lines of one text that were not understood, as its reader comes to them."""
+    """Records the first unrecognised line of a text."""
 
     __slots__ = ("_again", "_file", "_first")
 
@@ -39,7 +38,7 @@ class Understanding:
         self._first: int | None = None
 
     def of(self, lines: Iterable[Line], *forms: _Form) -> bool:
-        """Return whether each of these lines is empty or has one of the forms; the first that has none is remembered."""
+        """Return whether every line is empty or matches one of the patterns. Record the first that does not."""
         for number, text in lines:
             words = text.strip()
             if words and not any(form(words) if callable(form) else form.fullmatch(words) for form in forms):
@@ -48,18 +47,18 @@ class Understanding:
         return True
 
     def doubt(self, number: int) -> None:
-        """Remember a line that was not understood."""
+        """Record an unrecognised line."""
         self._first = min(number, self._first or number)
 
     def settle(self) -> None:
-        """Raise `UnreadableEvidence` with the first line that kept a reader from a conclusion; what it found before still counts."""
+        """Raise `UnreadableEvidence` for the first unrecognised line, if any. Findings yielded earlier are kept."""
         if self._first is not None:
             message = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
             raise UnreadableEvidence(message, Place(self._file, self._first), self._again)
 
 
 def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | Listed]:
-    """Yield the list of nodes where it is known to be `whole` and each has a name; otherwise those that are named, as some of them."""
+    """Yield a complete node list if it is `whole` and every node has a name. Otherwise yield the named nodes individually."""
     once = tuple(dict.fromkeys(names))
     if whole and once and all(once):
         yield Listed("nodes", once, source)
@@ -68,7 +67,7 @@ def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterato
 
 
 def of_a_part(found: Iterable[Found]) -> Iterator[Found]:
-    """Yield what still follows where only a part was read: no list is whole, nothing is counted and nothing is absent."""
+    """Yield the findings that remain valid for partial text: no complete lists, counts or absences."""
     for entry in found:
         if isinstance(entry, Listed):
             yield from nodes_named(entry.names, entry.source, whole=False)
@@ -77,7 +76,7 @@ def of_a_part(found: Iterable[Found]) -> Iterator[Found]:
 
 
 def _by_absence(entry: Observation | Hint) -> bool:
-    """Whether a fact rests on lines that are not there; the place of a default says so (`no stonith-watchdog-timeout`)."""
+    """Whether a fact was inferred from missing lines. Readers mark these with a place such as `no stonith-watchdog-timeout`."""
     of_no_group = (entry.field, entry.value) == ("cluster.failback", False)
     return entry.value is ABSENT or entry.field in _COUNTS or of_no_group or (entry.source.place or "").startswith("no ")
 
@@ -88,7 +87,7 @@ def numbered(lines: Iterable[str], first: int = 1) -> list[Line]:
 
 
 def unbroken(lines: Iterable[str], begins: re.Pattern[str]) -> Iterator[Line]:
-    """Yield the lines that stand there whole: what follows is empty or `begins` a line, and is not the rest of a wrapped one.
+    """Yield the lines that are not wrapped, that is, whose next line is empty or matches `begins`.
 
     >>> list(unbroken(["OS: Windows 2012", "R2", "Host: a"], re.compile("[A-Z][a-zA-Z]+: ")))
     [(2, 'R2'), (3, 'Host: a')]

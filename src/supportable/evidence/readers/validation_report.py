@@ -1,7 +1,7 @@
-"""A report of `Test-Cluster` -> that there is one, its name and its day. Its result is not read.
+"""Recognises a `Test-Cluster` report and reads its name and date, but not its result.
 
-No sample could be had, and the form is documented nowhere. Windows names it `Validation Report 2017.01.17 At 06.12.14.htm` (outputs
-quoted in public). A default of the pack names the report in the answer, with what it assumes of it.
+No sample was available, and no documentation of the format was found. In published examples, Windows names it `Validation Report 2017.01.17
+At 06.12.14.htm`. A pack default mentions the report in the answer, with the assumed result.
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ _TITLE = re.compile(rb">\s{0,20}(?:Failover Cluster|Storage Spaces Direct[^<>\n]
 
 
 def recognises(evidence: Evidence) -> bool:
-    """A file with the name that Windows gives such a report, or with its title."""
+    """Match a file with the name that Windows gives such a report, or with its title."""
     head = plain(evidence.head).replace(b"\xc2\xa0", b" ")
     return _NAMED.fullmatch(evidence.name.rpartition("/")[2]) is not None or _TITLE.search(head) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield the name and the day; then raise `UnreadableEvidence`, which says how to give the result."""
+    """Yield the name and date, then raise `UnreadableEvidence` to explain how to provide the result."""
     file = evidence.name.rpartition("/")[2]
     named = _NAMED.fullmatch(file)
     source = Source(evidence.name, 1, "file name")

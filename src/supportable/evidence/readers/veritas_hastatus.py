@@ -1,8 +1,7 @@
-"""`hastatus -sum` of Veritas Cluster Server (InfoScale Availability) -> observations about the cluster service and its systems.
+"""Reads `hastatus -sum` from Veritas Cluster Server (InfoScale Availability): the cluster service and all configured systems.
 
-In: one output as text. No sample was at hand: the form is that of outputs in public notes (`-- SYSTEM STATE`, lines of kind `A`), the
-states are those of the Cluster Server Administrator's Guide, appendix "Cluster and system states". Out: the service, and the systems,
-which are all that the configuration has. An output of `hastatus` without `-sum` goes on for ever and is not recognised.
+No sample was available. The format follows published examples, and the states follow the Cluster Server Administrator's Guide, appendix
+"Cluster and system states". Without `-sum`, `hastatus` prints continuously in a format that is not recognised.
 """
 
 from __future__ import annotations
@@ -24,12 +23,12 @@ _AGAIN = "run `hastatus -sum` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the titles of the states of systems."""
+    """Match text with the headers of the states of systems."""
     return _OPENS.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield the service and the systems; raise `UnreadableEvidence` when it breaks off among them."""
+    """Yield the service and the systems; raise `UnreadableEvidence` when it is truncated among them."""
     lines = lines_of(evidence, _AGAIN)
     opened = next((number for number, line in enumerate(lines, 1) if line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line)), None)
     if opened is None:

@@ -1,10 +1,10 @@
-"""main.cf of Veritas Cluster Server (InfoScale Availability) -> observations about the cluster and its systems.
+"""Reads `main.cf` of Veritas Cluster Server (InfoScale Availability): the cluster service, name, included files and systems.
 
-In: the bytes of one file. Out: service, name, included files, and the complete list of systems. Written from the vendor's
-description of the format ("About the main.cf file", Cluster Server Administrator's Guide); no file of a real Windows
-cluster was at hand. Attributes are skipped unread: they hold users with encrypted passwords. Nothing is concluded from
-the types of resources, and systems may also stand in an included file, so only type files leave the list complete; and they stand
-between the cluster and its groups, so that without either some may have been cut off. People also show a group alone: its systems are some.
+No sample from a real Windows cluster was available; the format follows "About the main.cf file" in the Cluster Server Administrator's
+Guide. Attributes are skipped, because they contain users and encrypted passwords. Resource types are not interpreted.
+
+The system list is complete only if all included files are type definitions and the systems are between the cluster and a group. An excerpt
+with only a group gives a partial list.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _INCLUDES = re.compile(rb'(?:^|\n)[ \t]*include[ \t]+"[^"\n]{1,250}\.cf"')
 _CLUSTER = re.compile(rb"(?:^|\n)[ \t]*cluster[ \t]+[^\s(]{1,250}\s{0,80}\(")
 _MEMBERS = re.compile(rb"(?:^|\n)[ \t]*(?:cluster|system|group)[ \t]+[^\s(]")
 _GROUP = re.compile(r"(?:^|\n)[ \t]*group[ \t]+[^\s(]{1,250}\s{0,80}\([^()]{0,4000}?\bSystemList[ \t]*=[ \t]*\{([^{}]{1,4000})\}")
-"""A service group with its systems: what people show of a file."""
+"""A service group with its systems, which is the usual excerpt of this file."""
 _TOKEN = re.compile(
     r"""(?P<gap>[^\S\n]+|//[^\n]*)|(?P<newline>\n)|(?P<text>"[^"\\]*(?:\\.[^"\\]*)*")|(?P<open>[({\[])|(?P<close>[)}\]])"""
     r"""|(?P<mark>[=,@:])|(?P<word>[^\s(){}\[\]=,@:"]+)|(?P<quote>")""",
@@ -35,7 +35,7 @@ _HINT = "collect `main.cf` again; `hacf -verify` reports any errors in it"
 
 
 class _Clause(NamedTuple):
-    """One definition outside all parentheses: its keyword, the name that follows, and its line."""
+    """A top-level definition: its keyword, its name and its line."""
 
     keyword: str
     name: str
@@ -43,7 +43,7 @@ class _Clause(NamedTuple):
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with an include of a `.cf` file or a `cluster NAME (`, and with members; a file of types has neither."""
+    """Match text with an include of a `.cf` file or a `cluster NAME (`, and with members; a file of types has neither."""
     head = evidence.head.removeprefix(b"\xef\xbb\xbf")
     if b"SystemList" in head and _GROUP.search(head.decode("utf-8", "replace")):
         return True
@@ -98,7 +98,7 @@ def _defined(everything: list[_Clause], evidence: Evidence) -> Iterator[Observat
 
 
 def _of_groups(evidence: Evidence) -> Iterator[Observation]:
-    """Yield the service and the systems of service groups that somebody took out of their file."""
+    """Yield the cluster service and the systems from an excerpt that contains only service groups."""
     text = evidence.data.decode("utf-8", "replace")
     for number, group in enumerate(_GROUP.finditer(text)):
         line = text.count("\n", 0, group.start(1)) + 1
@@ -111,7 +111,7 @@ def _of_groups(evidence: Evidence) -> Iterator[Observation]:
 
 
 def _clauses(evidence: Evidence) -> Iterator[_Clause]:
-    """Yield each clause outside all brackets whose keyword is the first word of its line; one that stands alone has no name."""
+    """Yield each top-level clause whose keyword starts a line. A keyword on its own has an empty name."""
     brackets: list[tuple[str, int]] = []
     line, starts, keyword = 1, True, ""
     for found in _TOKEN.finditer(evidence.data.decode("utf-8-sig", "replace")):

@@ -1,6 +1,6 @@
-"""`vmware-toolbox-cmd stat raw text session` (on Windows `VMwareToolboxCmd.exe`) -> the version of the host, as its guest sees it.
+"""Reads the host's vSphere version from `vmware-toolbox-cmd stat raw text session` (`VMwareToolboxCmd.exe` on Windows).
 
-No sample was at hand; the form is that in the tests of RedHatInsights/insights-core (`open_vm_tools`), which NetXMS reads alike.
+No sample was available; the format follows the tests of RedHatInsights/insights-core (`open_vm_tools`), and NetXMS parses it the same way.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ _VERSION = re.compile(r"^[ \t]{0,12}version = VMware ESXi? ([0-9]{1,2}(?:\.[0-9]
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the line that names the host's version."""
+    """Match text with the line that names the host's version."""
     return _VERSION.search(plain(evidence.head).decode("latin-1")) is not None
 
 

@@ -1,8 +1,8 @@
-"""The configuration file of a VMware virtual machine (`.vmx`) -> its hypervisor, and how it shares disks.
+"""Reads a VMware `.vmx` file: the hypervisor and how the machine shares disks.
 
-No sample may be kept here; the form is that of files quoted in public. Names of settings have no case. A machine without a shared
-virtual disk may still share disks by iSCSI, so "none" never follows; and with bus sharing alone a `.vmx` does not tell a raw device
-mapping from a clustered VMDK. `displayName` need not be the host name, so the facts belong to the machine that the file lies beside.
+No sample can be redistributed; the format follows published examples. Setting names are case-insensitive. "No shared storage" is never
+inferred, because the guest may use iSCSI. Bus sharing alone does not distinguish a raw device mapping from a clustered VMDK. `displayName`
+can differ from the host name, so the facts go to the node that the file is assigned to.
 """
 
 from __future__ import annotations
@@ -27,11 +27,11 @@ _BUS_SHARING = ("physical", "virtual")
 _AGAIN = "copy the `.vmx` file again from the datastore"
 
 _Device = Mapping[str, tuple[str, Source]]
-"""The settings of one controller or disk, in lower case, each with its place."""
+"""The lower-case settings of one controller or disk, each with its source."""
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the version of the virtual hardware, or a setting of a SCSI controller."""
+    """Match text with the version of the virtual hardware, or a setting of a SCSI controller."""
     return _TELLING.search(plain(evidence.head)) is not None
 
 
@@ -52,7 +52,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             whole = False
     if first is not None:
         yield Observation("nodes.hypervisor", "vmware", first._replace(place="a .vmx file"), THIS_MACHINE)
-    # The line that was not understood may have switched a device off, or made a disk a mapping.
+    # An unrecognised line could disable a device or make a disk a raw device mapping.
     if whole:
         yield from dict.fromkeys(_shared({name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}))
     understanding.settle()

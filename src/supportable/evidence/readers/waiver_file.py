@@ -1,7 +1,7 @@
-"""A file of waivers (YAML or JSON), as their holder writes it -> waivers.
+"""Reads waiver files (YAML or JSON).
 
-Every waiver names who granted it, under which reference, who approved it and why, until when in which time zone, and how the clause
-read then. All problems of the file are reported at once: a waiver that is only half written never counts.
+Each waiver needs its issuer, reference, approver, reason, dates with a time zone, and the clause's digest. All problems in a file are
+reported together, and an incomplete waiver is never applied.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _HINTS = {
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Text with the top-level key `waivers`."""
+    """Match text with the top-level key `waivers`."""
     return _has_top_key(evidence.head)
 
 
@@ -60,7 +60,7 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
     nodes = {key: needed(table, key, problems, _HINTS.get(key)) for key in _TEXTS}
     texts = {key: node.text.strip() if node is not None else "" for key, node in nodes.items()}
     if texts["issuer"] != texts["issuer"].lower():
-        # Imported here because an identifier needs no names, and the command must start fast.
+        # Imported lazily for fast startup: an identifier needs no names.
         from supportable.evidence.names import issuer_called
 
         texts["issuer"] = issuer_called(texts["issuer"])

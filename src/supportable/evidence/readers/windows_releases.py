@@ -1,7 +1,6 @@
-"""What Windows calls itself -> values of `nodes.os.*` and `nodes.domain_role`.
+"""Maps Windows captions, build numbers, SKUs and role numbers to values of `nodes.os.*` and `nodes.domain_role`.
 
-In: captions, build numbers, SKU and role numbers as WMI gives them. A build number alone does not tell a server from a
-client or from a semi-annual release of the same build, so the caption decides wherever there is one.
+Clients and semi-annual releases share build numbers with servers, so the caption takes precedence.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ BUILDS = {
     20348: ("10.0.20348", "windows-server-2022"),
     26100: ("10.0.26100", "windows-server-2025"),
 }
-"""Build number -> version and release of the Windows server with that build."""
+"""The version and Windows Server release for each build number."""
 
 # Win32_OperatingSystem.OperatingSystemSKU: https://learn.microsoft.com/windows/win32/cimwin32prov/win32-operatingsystem
 EDITIONS_BY_SKU = {7: "standard", 8: "datacenter", 10: "enterprise"}
@@ -43,7 +42,7 @@ DOMAIN_ROLE_WORDS = {
     "primary domain controller": "domain-controller",
     "additional/backup domain controller": "domain-controller",
 }
-"""The same roles in words, folded: Ansible's setup module for Windows, and `systeminfo` (OS Configuration)."""
+"""The domain roles by lower-case name, as in Ansible's Windows setup module and `systeminfo` (OS Configuration)."""
 
 WORKSTATION, DOMAIN_CONTROLLER, SERVER = 1, 2, 3
 """Win32_OperatingSystem.ProductType."""
@@ -89,7 +88,7 @@ def edition_in(caption: str) -> str | None:
 
 
 def architecture_of(written: str, caption: str) -> str | None:
-    """Return the value of `nodes.os.architecture` for OSArchitecture; only the caption tells Itanium, both are `64-bit`.
+    """Return `nodes.os.architecture` for OSArchitecture. Itanium and x64 are both `64-bit`, so the caption distinguishes them.
 
     >>> architecture_of("64-bit", "Microsoft Windows Server 2016 Datacenter")
     'x64'

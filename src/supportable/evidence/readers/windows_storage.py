@@ -1,8 +1,7 @@
-"""Storage cmdlets of Windows -> Storage Spaces, Storage Spaces Direct, and the shared disks of a guest as far as it can see them.
+"""Extracts Storage Spaces, Storage Spaces Direct and in-guest shared disks from the Windows storage cmdlets.
 
-In: objects of `Get-ClusterStorageSpacesDirect`, `Get-StoragePool`, `Get-PhysicalDisk` and `Get-Disk`. An enumeration comes as its name
-or, in JSON, as its number (STORAGE_BUS_TYPE of winioctl.h). Every machine has a primordial pool and may have pools of its own, which
-say nothing of the cluster.
+The inputs are `Get-ClusterStorageSpacesDirect`, `Get-StoragePool`, `Get-PhysicalDisk` and `Get-Disk`. JSON has bus types as numbers
+(STORAGE_BUS_TYPE in winioctl.h). Primordial and local pools are ignored.
 """
 
 from __future__ import annotations
@@ -16,11 +15,11 @@ _BUSES = {"6": "fibre channel", "9": "iscsi", "10": "sas", "11": "sata", "17": "
 _OF_A_SAN = {"fibre channel", "iscsi"}
 _OWN = {"sas", "sata", "nvme", "scm"}
 _DIRECT_POOL = "S2D on "
-"""How `Enable-ClusterStorageSpacesDirect` names its pool, before the name of the cluster."""
+"""The prefix of the pool name that `Enable-ClusterStorageSpacesDirect` creates."""
 
 
 def storage(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
-    """Yield what the objects of one output say."""
+    """Yield the facts from the objects of one output."""
     for settings in objects["spaces-direct"]:
         state = settings.get("State")
         if state is not None and state.text in ("Enabled", "Disabled"):
@@ -44,10 +43,9 @@ def _pooled(disks: Sequence[Thing]) -> Iterator[Observation]:
 
 
 def _of_a_guest(disks: Sequence[Thing]) -> Iterator[Observation]:
-    """Yield the iSCSI disks that a machine shares which boots from a virtual disk.
+    """Yield in-guest iSCSI storage for a machine that boots from a virtual disk.
 
-    Other shared disks may be of many kinds, even with the array's own name: a raw device mapping in physical mode shows it, but so
-    may an adapter that is passed through to the guest.
+    Other shared disks cannot be classified: both a physical-mode raw device mapping and a passed-through adapter show the array's name.
     """
     boot = next((_name(disk) for disk in disks if disk.word("IsBoot") == "true"), "")
     if "virtual" not in boot:

@@ -1,4 +1,4 @@
-"""The items of `third_party` in a deployment file, and third-party products named in other values -> observations."""
+"""Reads a deployment file's `third_party` items, and third-party products mentioned in other values."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 _KEYS = {"name": "name", "kind": "kind", "product": "product", "maker": "maker", "type": "kind", "vendor": "maker"}
 _FORM = "write `- {kind: KIND, product: NAME, maker: NAME}`"
 _DESCRIBING = ("cluster.service", "workload.topology")
-"""Fields in whose value people describe the whole cluster."""
+"""Fields whose values often describe the whole cluster."""
 
 
 def say_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str, ...]:
-    """Say the component that each entry names; return the names of the items."""
+    """Record the component of each entry and return the item names."""
     places: dict[str, Place] = {}
     for entry in entries:
         before = len(facts.problems)
@@ -37,7 +37,7 @@ def say_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str, .
 
 
 def say_products(text: str, field: str, line: Line, facts: WrittenFacts) -> str | None:
-    """Say the products that the value of a field names; return the other words, `None` if the products were all."""
+    """Record the products mentioned in a field's value. Return the remaining text, or `None` if nothing remains."""
     from supportable.evidence.names.telling import told
 
     rest = text
@@ -57,7 +57,7 @@ def say_products(text: str, field: str, line: Line, facts: WrittenFacts) -> str 
 
 
 def _texts(entry: Node, problems: list[Problem]) -> dict[str, Scalar]:
-    """Return what an entry says by key, without what is `null` or empty."""
+    """Return an entry's values by key, omitting `null` and empty ones."""
     if isinstance(entry, Items):
         problems.append(Problem(f"an item of `{THIRD_PARTY}` must be a name or a group of fields", entry.place, _FORM))
         return {}

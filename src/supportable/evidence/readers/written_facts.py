@@ -1,7 +1,7 @@
-"""What the lines of a deployment file say, gathered: each field of each item once, with the words that a person typed for it.
+"""Accumulates the facts of a deployment file and detects conflicts between its lines.
 
-In: one fact after the other, each with its place. Out: observations in their order. Two lines that disagree are a problem with both lines.
-What follows from a name gives way to what is written; what is said of the nodes as a whole holds for each that says nothing else.
+A conflict is reported with both lines. Stated values take precedence over implied ones. A node field that is set outside the node list
+applies to every node.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ NAMED_BY = "the vocabulary of the packs"
 
 
 class Line(NamedTuple):
-    """Where a fact is written: its place, the key that it is said by, and the words where they are no identifier."""
+    """The location of a fact, its key, and the original text if that is not an identifier."""
 
     place: Place
     key: str
@@ -34,7 +34,7 @@ class WrittenFacts:
 
     def __init__(self, problems: list[Problem]) -> None:
         self.problems = problems
-        # A key that is written twice was called a mistake before.
+        # After a syntax problem such as a duplicate key, do not report the resulting conflicts as well.
         self._damaged = bool(problems)
         self._found: list[Observation | Listed | Words] = []
         self._first: dict[tuple[str | None, str], tuple[Value | _Absent, Line]] = {}
@@ -42,11 +42,11 @@ class WrittenFacts:
         self._of_all: list[tuple[str, Value | _Absent, Line]] = []
 
     def add(self, entry: Observation | Listed | Words) -> None:
-        """Take what no other line can contradict."""
+        """Record an entry that cannot conflict with other lines."""
         self._found.append(entry)
 
     def say(self, field: str, item: str | None, value: Value | _Absent, line: Line) -> None:
-        """Take the value of a field; one that belongs to each node and is said of none holds for all."""
+        """Record a field's value. A node field without an `item` applies to all nodes."""
         if FIELDS[field].listing is None:
             item = None
         elif item is None:
@@ -77,11 +77,11 @@ class WrittenFacts:
         )
 
     def imply(self, fields: Mapping[str, Value | _Absent], item: str | None, line: Line) -> None:
-        """Take what follows from a name."""
+        """Record values that a name implies."""
         self._implied += [(item, field, value, line) for field, value in fields.items()]
 
     def observations(self) -> Iterator[Observation | Listed | Words]:
-        """Yield everything that the file says."""
+        """Yield all observations of the file."""
         if not self._of_all and not self._implied:
             yield from self._found
             return
@@ -99,7 +99,7 @@ class WrittenFacts:
         yield from self._found
 
     def _disagree(self, field: str, before: tuple[Value | _Absent, Line], after: tuple[Value | _Absent, Line]) -> None:
-        # Imported here because only a mistake needs it, and the command must start fast.
+        # Imported lazily for fast startup: only a mistake needs it.
         from supportable.evidence.names import name_of
         from supportable.evidence.names.keys import label
 
@@ -109,7 +109,7 @@ class WrittenFacts:
 
 
 def _is_finer(field: str, value: Value | _Absent, named: Value | _Absent) -> bool:
-    """Return whether a version goes on where the one in a product's name stops, as 10.11.2 does beside 10.11."""
+    """Return whether a version refines the one in a product name, as 10.11.2 refines 10.11."""
     return FIELDS[field].kind == "version" and isinstance(value, str) and value.startswith(f"{named}.")
 
 

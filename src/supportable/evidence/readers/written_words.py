@@ -1,7 +1,6 @@
-"""Words that a person typed into a deployment file, where an identifier would do, too -> facts, questions, and what nobody understands.
+"""Interprets free-text values in a deployment file as facts, ambiguous names or unrecognised words.
 
-In: a text, the field that it was written for, its line, and what is known beside it. Out: facts and words, or a problem where the text is a
-mistake: an identifier with a wrong letter, or no value at all of a field whose values are few.
+A misspelt identifier is an error, and so is an invalid value for a field with a closed set of values.
 """
 
 from __future__ import annotations
@@ -25,16 +24,16 @@ OPEN = frozenset({
     "workload.product", "workload.release", "workload.edition", "workload.topology", "workload.file_system", "cluster.service",
     "cluster.witness.os.release", "nodes.os.release", "nodes.os.edition", "nodes.hypervisor", "nodes.cloud", "nodes.workload_release",
 })  # fmt: skip
-"""Fields of things that have names in the world: there is always one more, which stays as it is written."""
+"""Fields with an open set of values, such as product names. An unknown value is reported as typed and is not an error."""
 _OF_A_HOST = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
 
 
 def say_words(text: str, field: str, line: Line, *, item: str | None, known: Mapping[str, Value], facts: WrittenFacts) -> bool:
-    """Say what a text names; return whether it was taken, `False` for a mistake."""
+    """Record the facts in a text. Return `False` if the text is an error."""
     result = understand(text, field=field, known=known)
     if field == "nodes.os.release" and result.left and set(result.fields) == {"nodes.os.edition"}:
         result = _with_release(result, known)
-    # The system of a host is not that of its virtual machines.
+    # A host's operating system is not that of its guests.
     host = field.startswith(_OF_A_HOST)
     fields = {name: value for mention in result.said for name, value in mention.fields.items() if not host or name.startswith(_OF_A_HOST)}
     implied = {name: value for name, value in result.fields.items() if name not in fields and (not host or name.startswith(_OF_A_HOST))}

@@ -1,4 +1,4 @@
-"""XML bytes -> elements with line numbers, for the readers of XML formats; hostile documents are refused.
+"""Parses untrusted XML into elements with line numbers, for the readers of XML formats.
 
 A document type declaration is refused, so there are no entities to expand and nothing external to fetch
 (OWASP "XML External Entity Prevention"). Depth, element count and attribute count are limited.

@@ -1,4 +1,4 @@
-# Words for a hypervisor. A container, a privileged domain (xen-dom0) and a partition of hardware say nothing of a virtual machine, so they are not here.
+# Words for a hypervisor. A container, a privileged domain (xen-dom0) and a partition of hardware are not virtual machines, so they are omitted.
 names: evidence/virtualisation
 about: What programs that look for a hypervisor print.
 sources:
