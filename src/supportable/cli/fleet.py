@@ -1,7 +1,4 @@
-"""`supportable fleet`: arguments -> one call of `fleet/judging` -> text and exit code.
-
-In: words somebody typed. Out: text on standard output; how far it has come goes to standard error, on a terminal only.
-"""
+"""The `supportable fleet` commands. Reports go to standard output; progress goes to standard error, on a terminal only."""
 
 from __future__ import annotations
 
@@ -26,11 +23,11 @@ from supportable.fleet.answered import DIFFERENT_MAX, PLANS_MAX
 from supportable.pages.numbers import many
 
 _TO_LOOK_AT = re.compile(r"(# )?(key|without_key|instance|join|leave_out|everywhere):|# dates:|names:|columns: \{| *# .*\?$|  .*, of: ")
-"""The lines of a proposed mapping that somebody should confirm or answer."""
+"""Matches the lines of a generated mapping that the user should confirm or complete."""
 
 
 def commands() -> Mapping[str, Command]:
-    """Return the commands of `fleet`."""
+    """Return the `fleet` subcommands."""
     found = {
         "init": Command("generate a starter mapping from the columns of an inventory", _init_arguments, _init),
         "normalise": Command("convert an inventory to normalised Parquet, for example for Spark", _normalise_arguments, _normalise),
@@ -196,7 +193,7 @@ def _check(options: argparse.Namespace) -> int:
 
 
 def _count(so_far: int | str) -> None:
-    """Say how far it has come."""
+    """Show progress: a number of deployments, or a message."""
     progress(so_far if isinstance(so_far, str) else f"{so_far:,} deployments checked".replace(",", " "))
 
 
@@ -321,7 +318,7 @@ def _diff(options: argparse.Namespace) -> int:
 
 
 def _two_days(given: str | None) -> tuple[str, str]:
-    """Return the days before and after that somebody wrote: none, one for both, or two."""
+    """Parse `DATE` or `DATE..DATE` into the dates before and after; the default for both is today."""
     if given is None:
         return (today(),) * 2
     first, two, last = given.partition("..")

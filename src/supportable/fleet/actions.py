@@ -1,7 +1,7 @@
-"""The answers of a fleet -> the actions that help most, with each deployment under one of them.
+"""Rank the actions that help a fleet most, counting each deployment under one action.
 
-An action is the first work of a deployment's plan, or else the fix of its worst finding. A plan costs as much as many answers, so only a
-few are made: for the most frequent deployments, and none where these are too small a part to rank the actions by.
+An action is the first task of a deployment's plan, or else the fix for its worst finding. Plans are expensive, so only the most common
+configurations get one, and none does if these cover too little of the fleet to rank the actions.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ if TYPE_CHECKING:
 
 DAYS_AHEAD = 365
 COVERED_MIN = 0.9
-"""The share of the deployments in need of work that plans must reach."""
+"""The share of the deployments needing work that plans must cover."""
 
 
 class Work(NamedTuple):
-    """What to do first on one deployment, by which day (`None`: now), and why; a fix has no `hours`."""
+    """The first task for one deployment, with its due date (`None`: now) and reason. A plain fix has no `hours`."""
 
     steps: tuple[str, ...]
     by: str | None
@@ -37,11 +37,11 @@ class Work(NamedTuple):
 
 
 Planner = Callable[[int, Answer], Work | None]
-"""Gives the first work for a kind of deployment, by its place among the answers."""
+"""Returns the first task for a configuration, given its index among the answers and its answer."""
 
 
 def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Planner, plans_max: int) -> Actions:
-    """Return the actions for what is wrong now or leaves support by `until`; `planner` is asked at most `plans_max` times."""
+    """Return the actions for current problems and for support that ends by `until`, calling `planner` at most `plans_max` times."""
     needing = {
         at: alike.labels.total() for at, (answer, alike) in enumerate(kinds) if answer.findings or (answer.until and answer.until <= until)
     }
@@ -49,7 +49,7 @@ def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Plann
     frequent = sorted(needing, key=lambda at: -needing[at])[:plans_max]
     planned = set(frequent) if sum(needing[at] for at in frequent) >= COVERED_MIN * whole else set()
     fixes = {(one.issuer, one.fix) for at in needing if (one := worst_finding(kinds[at][0])) is not None and one.fix}
-    # A fix that only adds a remark to another is the same action.
+    # A fix that extends another with a remark counts as the same action.
     plain = {(issuer, fix): min(other for by, other in fixes if by == issuer and fix.startswith(other)) for issuer, fix in fixes}
     together: dict[object, list[tuple[Work, Alike]]] = {}
     for at in needing:
@@ -59,7 +59,7 @@ def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Plann
         if work is not None and (work.by or "") <= until:
             together.setdefault(work.steps, []).append((work, alike))
         elif worst is not None and worst.fix:
-            # "Move to a release that is still supported" is one action for each vendor.
+            # A generic fix such as "upgrade to a supported release" is a separate action for each vendor.
             fix = plain[worst.issuer, worst.fix]
             together.setdefault((worst.issuer, fix), []).append((Work((fix,), None, worst.text, None), alike))
     found = sorted(map(_action, together.values()), key=lambda one: (-one.deployments, -one.now, one.by or "", one.steps))

@@ -1,7 +1,4 @@
-"""What the answers of a fleet come to: values that reports show.
-
-In: nothing (values). A matter is counted by what is the matter, over all vendors, never by clause.
-"""
+"""Aggregated answers of a fleet, as reports show them. Problems are counted by their text across all vendors, not by clause."""
 
 from __future__ import annotations
 
@@ -12,23 +9,23 @@ from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, 
 from supportable.pages.status import CONDITIONAL
 
 STATUSES = (NOT_SUPPORTED, LIMITED, NOT_COVERED, OPEN, SUPPORTED)
-"""The worst first."""
+"""Ordered from worst to best."""
 
 KEYS_MAX = 5
-"""So many deployments are named as examples."""
+"""The number of deployments listed as examples."""
 
 DIFFERENT_MAX = 20_000
-"""So many different deployments are answered unless more are asked for: minutes of work, where the strict levels take seconds."""
+"""The default limit on distinct configurations to answer. This many take minutes, whereas support levels alone take seconds."""
 
 PLANS_MAX = 40
-"""So many different deployments get a plan for the actions on the page of `fleet check`."""
+"""The number of configurations that get a plan for the top actions in the HTML report."""
 
 Groups = tuple[tuple[str, int], ...]
-"""Values of the first label of the mapping (mostly customers), with numbers of deployments, most first."""
+"""Values of the mapping's first label (usually customers) with their deployment counts, largest first."""
 
 
 class Matter(NamedTuple):
-    """What is the matter with some deployments, how to mend it, how many they are, and some of them."""
+    """A problem, its fix, the number of affected deployments and example keys."""
 
     status: str
     text: str
@@ -37,13 +34,13 @@ class Matter(NamedTuple):
     keys: tuple[str, ...]
     groups: Groups = ()
     unless: str | None = None
-    """What would lift it, where nobody said whether it was bought."""
+    """The purchase that would resolve the problem, if it is unknown whether it was made."""
     also: Groups = ()
     """In `FleetAnswers.worst`: the other findings of these deployments."""
 
 
 class Action(NamedTuple):
-    """The same steps on some deployments: `now` of them need them today, the next one `by` a day. `hours` are for all, where planned."""
+    """Steps shared by several deployments. `now` of them are due today and the next is due on `by`; `hours` is the planned total."""
 
     steps: tuple[str, ...]
     deployments: int
@@ -55,7 +52,7 @@ class Action(NamedTuple):
 
 
 class Actions(NamedTuple):
-    """Actions, the most helpful first; how many deployments need work by `until`, and for how many of these no plan was tried."""
+    """The ranked actions, the number of deployments that need work by `until`, and how many of those were not planned."""
 
     ranked: tuple[Action, ...]
     needing: int
@@ -64,7 +61,7 @@ class Actions(NamedTuple):
 
 
 class Answered(NamedTuple):
-    """One deployment, and its answer in a sentence."""
+    """One deployment with the headline of its answer. The field names are JSON keys."""
 
     key: str
     whose: str | None
@@ -74,7 +71,7 @@ class Answered(NamedTuple):
 
 
 class Loss(NamedTuple):
-    """A release that leaves support on a day, how many deployments have it, and some of them."""
+    """An end-of-support date of a release, with the number of affected deployments and example keys."""
 
     day: str
     text: str
@@ -84,7 +81,7 @@ class Loss(NamedTuple):
 
 
 class Changed(NamedTuple):
-    """Deployments whose answer became `worse`, `better` or `open`, or that are `new` or `gone`, for one reason; and some of them."""
+    """Deployments whose answer changed in the same way (`worse`, `better`, `open`, `new` or `gone`) for the same reason."""
 
     kind: str
     why: str
@@ -94,36 +91,36 @@ class Changed(NamedTuple):
 
 
 class FleetAnswers(NamedTuple):
-    """How many deployments have which status, what is the matter, most first, and what is to be found out."""
+    """Deployment counts by status, problem, open question and assumption."""
 
     statuses: Mapping[str, int]
     matters: tuple[Matter, ...]
     questions: tuple[tuple[str, int], ...]
     groups: tuple[tuple[str, Mapping[str, int]], ...] = ()
-    """Statuses of each value of the first label; those with most that is not supported first."""
+    """Status counts for each value of the first label, most unsupported deployments first."""
     not_covered: tuple[tuple[str, int], ...] = ()
     assumed: tuple[tuple[str, int], ...] = ()
-    """What was taken for ordinary of those that are supported; first what is often otherwise."""
+    """The assumptions behind supported results; those that are often wrong come first."""
     each: tuple[Answered, ...] = ()
-    """Every deployment, the worst first; none where they are too many to be listed."""
+    """Every deployment, worst first; empty if the fleet is too large to list."""
     conditional: int = 0
-    """Of those that are supported, how many only on conditions."""
+    """How many supported deployments are supported only with conditions."""
     conditional_by_group: Mapping[str, int] = {}
     in_support: int = 0
-    """Of those that are open, how many are machines whose releases are in support."""
+    """How many open answers are for machines whose releases are in support."""
     ended: int = 0
-    """Of those that are open, how many are past an end of support unless an extension was bought."""
+    """How many open answers are past end of support unless extended support was bought."""
     worst: tuple[Matter, ...] = ()
-    """The findings again, with each deployment under its worst one only."""
+    """The problems again, with each deployment counted only under its worst."""
     label: str = ""
     """The name of the first label of the mapping."""
     standings_by_group: Mapping[str | None, Mapping[str, int]] = {}
-    """Deployments by `shown_standing`, for each value of that label; under `None` those without one."""
+    """Counts by displayed status for each value of that label; `None` holds the deployments without a value."""
     standings_of_each: tuple[str, ...] = ()
-    """The `shown_standing` of each in `each`."""
+    """The displayed status of each deployment in `each`."""
 
     def shown(self, group: str | None = None) -> dict[str, int]:
-        """Return the statuses of all, or of one group, as people see them: "supported, if ..." apart from "supported"."""
+        """Return the status counts of the fleet or of one group, with conditional support counted separately."""
         statuses = self.statuses if group is None else dict(self.groups)[group]
         conditional = self.conditional if group is None else self.conditional_by_group.get(group, 0)
         others = {status: count for status, count in statuses.items() if status != SUPPORTED}
@@ -134,19 +131,19 @@ IN_SUPPORT, ENDED = "in-support", "ended"
 
 
 def standing_of(answer: Answer) -> str:
-    """Return the status; for an open answer that says more, `ENDED` (unless an extension was bought) or `IN_SUPPORT` (a machine)."""
+    """Return the status, refining an open answer to `ENDED` (unless extended support was bought) or `IN_SUPPORT` (a machine)."""
     if answer.status != OPEN:
         return answer.status
     return ENDED if answer.findings else IN_SUPPORT if answer.life_cycle else OPEN
 
 
 def shown_standing(answer: Answer) -> str:
-    """Return `standing_of` an answer, with "supported, if ..." apart from "supported"."""
+    """Return the refined status of an answer, with conditional support as a status of its own."""
     return CONDITIONAL if answer.conditions else standing_of(answer)
 
 
 def ranked(counted: Mapping[str, int]) -> Groups:
-    """Return names with their numbers, most first.
+    """Return names with their counts, largest first.
 
     >>> ranked({"a": 1, "b": 2})
     (('b', 2), ('a', 1))

@@ -1,7 +1,6 @@
-"""The answers of a fleet before and after -> what became worse, better or open, and why, in words.
+"""Compare the answers of a fleet before and after, grouping the changes by reason.
 
-In: an answer for each key on both sides. Out: `Changed`, those with one reason together. What one would get wrong: where the status stays,
-another thing that is the matter is worse all the same, and one that is mended is better.
+Even if the status stays the same, a new problem counts as worse and a resolved problem as better.
 """
 
 from __future__ import annotations
@@ -12,12 +11,12 @@ from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, 
 from supportable.fleet.answered import KEYS_MAX, Changed
 
 KINDS = ("worse", "open", "better", "new", "gone")
-"""How an answer can change, the worst first."""
+"""The ways in which an answer can change, worst first."""
 _KNOWN = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
 
 
 def compared(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple[Changed, ...]:
-    """Return what changed, the worst and most frequent first."""
+    """Return the changes, worst and most frequent first."""
     found: dict[tuple[str, str], list[str]] = {}
     for key in (*before, *(key for key in after if key not in before)):
         told = change_between(before.get(key), after.get(key))
@@ -28,7 +27,7 @@ def compared(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
-    """Return how an answer changed (one of `KINDS`), and why; `None` where it did not."""
+    """Return how an answer changed (one of `KINDS`) and why, or `None` if it did not."""
     if before is None or after is None:
         there = after or before
         assert there is not None
@@ -39,7 +38,7 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     came += [f"{one.text} Extended support no longer covers it." for one in after.findings if one.text in hoped and not one.unless]
     certain_before, certain_after = ({one.text for one in answer.findings if not one.unless} for answer in (before, after))
     if came and certain_after < certain_before and went:
-        # An upgrade to a release that has ended too, but for which an extension is on sale.
+        # An upgrade to a release that has also ended, but for which extended support is available.
         return "better", f"Resolved: {went[0]} Now: {came[0]}"
     if before.status == after.status:
         return ("worse", came[0]) if came else ("better", f"Resolved: {went[0]}") if went else None

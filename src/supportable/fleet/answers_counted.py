@@ -1,7 +1,6 @@
-"""The answers of a fleet -> what they come to together.
+"""Aggregate the distinct answers of a fleet into `FleetAnswers`.
 
-In: each different answer, with the deployments that have it. Out: `FleetAnswers`. What one would get wrong: an end of support that a
-purchase may have put off makes no cluster unsupported yet, so it stands behind all that is certain.
+An end of support that a purchase may have postponed does not make a cluster unsupported, so it ranks below all definite problems.
 """
 
 from __future__ import annotations
@@ -15,26 +14,26 @@ from supportable.fleet.answered import ENDED, IN_SUPPORT, KEYS_MAX, STATUSES, Fl
 
 
 class Alike(NamedTuple):
-    """Deployments that nothing tells apart: some keys, and how many have which label."""
+    """Deployments with the same relevant facts: example keys, and counts by label."""
 
     keys: list[str]
     labels: Counter[str | None]
 
 
 def worst_finding(answer: Answer) -> Problem | None:
-    """Return the finding that a deployment is counted under: what is certain comes before what a purchase may have lifted."""
+    """Return the finding that a deployment is counted under; definite ones rank above those that a purchase may have resolved."""
     return min(answer.findings, key=lambda one: (one.unless is not None, STATUSES.index(one.status)), default=None)
 
 
 def _current(findings: Sequence[Problem], life_cycles: Container[str]) -> list[Problem]:
-    """Return each finding once, and no earlier phase of a life cycle that is over altogether."""
+    """Return the distinct findings, omitting earlier phases of a life cycle that has ended completely."""
     over = {one.address for one in findings if one.clause in life_cycles and one.status == NOT_SUPPORTED and one.unless is None}
     once = {one.text: one for one in reversed(findings)}.values()
     return [one for one in once if not (one.status == LIMITED and one.clause in life_cycles and one.address in over)]
 
 
 def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str] = ()) -> FleetAnswers:
-    """Return how many deployments have which status, matter, question and assumption; `life_cycles` are the ids of such clauses."""
+    """Count deployments by status, problem, question and assumption. `life_cycles` holds the ids of the life-cycle clauses."""
     statuses, standings, questions, uncovered, assumed = (Counter[str]() for _ in range(5))
     matters: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}
     worst: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}

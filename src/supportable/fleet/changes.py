@@ -1,9 +1,8 @@
-"""How a deployment changed, and what the change is owed to: another inventory, another policy, or another day.
+"""Classify how a deployment's level changed, and split the change between inventory, policy and date.
 
-In: the states of deployments for each mix of two inventories, two policies and two days. Out: kinds of change, and `Shares` that add up to
-the number of deployments that changed. A share is a Shapley value (L. S. Shapley, "A Value for n-Person Games", 1953): what the
-factor adds to reaching the state after, averaged over all orders in which the three can change. So nothing is left over, nothing is counted
-twice, and a factor that makes no difference in any order gets nothing.
+Each share is a Shapley value (L. S. Shapley, "A Value for n-Person Games", 1953): the factor's contribution to reaching the later state,
+averaged over all orders in which the three can change. The shares therefore add up to the number of changed deployments, and a factor that
+makes no difference in any order gets nothing.
 """
 
 from __future__ import annotations
@@ -17,15 +16,15 @@ from supportable.pages.levels import LEVELS
 
 State = TypeVar("State", bound=Hashable)
 Mix = tuple[int, int, int]
-"""Which inventory, policy and day: 0 before, 1 after."""
+"""A combination of inventory, policy and date: 0 for before, 1 for after."""
 
 MIXES: tuple[Mix, ...] = tuple((evidence, policy, calendar) for evidence in (0, 1) for policy in (0, 1) for calendar in (0, 1))
 _WEIGHTS = (Fraction(1, 3), Fraction(1, 6), Fraction(1, 3))
-"""Of joining 0, 1 or 2 others, among all orders of three."""
+"""The probability that a factor changes after a given set of 0, 1 or 2 others."""
 
 
 def shares(states: Mapping[Mix, State]) -> Shares:
-    """Return what a change from the state of (0, 0, 0) to that of (1, 1, 1) is owed to; they are three times 0 where nothing changed.
+    """Split the change from state (0, 0, 0) to state (1, 1, 1) between the three factors; all shares are 0 if nothing changed.
 
     >>> only_policy = {mix: "limited" if mix[1] else "full" for mix in MIXES}
     >>> shares(only_policy)
@@ -44,10 +43,10 @@ def shares(states: Mapping[Mix, State]) -> Shares:
 
 
 def kind_of(before: tuple[str, str], after: tuple[str, str]) -> str | None:
-    """Return how a deployment changed (one of `KINDS`), `None` where it did not.
+    """Return how a deployment changed (one of `KINDS`), or `None` if it did not.
 
-    A state is its worst and best level, equal when it is decided; `("silent", "silent")` or twice `NOT_THERE` otherwise. What counts is the
-    best that is still possible: where that gets worse something is lost, whatever else is not known.
+    A state is the worst and best level, equal if decided, or else `"silent"` or `NOT_THERE` twice. The best possible level decides: if it
+    drops, support is lost regardless of what else is unknown.
 
     >>> kind_of(("full", "full"), ("limited", "limited")), kind_of(("limited", "full"), ("limited", "limited"))
     ('falls', 'falls')

@@ -1,7 +1,7 @@
-"""What tells the facts of two deployments apart for a plan: facts that nothing tells apart have one code.
+"""Assign codes to facts so that values which make no difference to a plan share a code.
 
-In: packs with all their dates, a model of changes, what is allowed. Out: for each field that counts a code for each value. What one
-would get wrong: two releases that every clause treats alike today have other ends, prices and names, so only texts and builds share codes.
+Only text and version values can share codes. Two releases that every clause treats alike today still differ in end-of-support date, cost
+and name.
 """
 
 from __future__ import annotations
@@ -20,28 +20,28 @@ from supportable.policy.procedures import Note, Procedure, UpgradePath, procedur
 from supportable.policy.versions import fields_of_assumptions
 
 CODES_KEPT = 1 << 17
-"""Values of one field whose codes are remembered."""
+"""The size of the code cache for one field."""
 
 
 def _read_beside_clauses() -> set[str]:
-    """Return the fields by which assumptions, upgrade paths and procedures are chosen."""
+    """Return the fields that select assumptions, upgrade paths and procedures."""
     ways: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
     conditions = [condition for way in ways for condition in (way.before, way.after)]
     return {MINOR, *fields_of_assumptions(), *(atom.field for condition in conditions for atom in atoms_of(condition))} & FIELDS.keys()
 
 
 class FactCodes:
-    """Gives facts their codes.
+    """Encodes facts for planning; 0 means unknown.
 
-    `fields` and `listings` are what counts; 0 stands for a fact that is unknown. Of the fields in `renamed` it also counts which items have
-    the same value, whatever that is.
+    `fields` and `listings` are those that affect a plan. For the fields in `renamed`, it also matters which items share a value, but not
+    what the value is.
     """
 
     def __init__(self, packs: Iterable[Pack], model: Model, allow: Collection[str] = ()) -> None:
         self._atoms: dict[str, dict[Atom, None]] = {}
         compared: set[str] = set()
         allow = {*allow, *_read_beside_clauses()}
-        # What is ordinary, and what follows, goes by names and by yes and no.
+        # Assumptions and derived facts depend on the name and Boolean fields.
         read = {*allow, "contracts.until", *(name for name, field in FIELDS.items() if field.kind in ("name", "boolean"))}
         for pack in packs:
             for clause in pack.clauses:
@@ -62,7 +62,7 @@ class FactCodes:
         self._codes: dict[str, dict[Value | _Absent, int]] = {name: {} for name in self.fields}
 
     def code(self, field: str, value: Value | _Absent) -> int:
-        """Return the code of a value that is known, or known not to be there: 1 or more."""
+        """Return the code (1 or more) of a known or absent value."""
         codes = self._codes[field]
         found = codes.get(value)
         if found is None:

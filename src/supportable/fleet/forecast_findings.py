@@ -1,6 +1,7 @@
-"""What is wrong with the deployments that fall in a forecast, in the words that `check` would use on that day.
+"""Describe the problems behind each drop in a forecast, as `check` would on that date.
 
-Tables know only which clause fails, and a clause's own sentence says what ought to be. So each example is looked up in the inventory.
+The lookup tables know only which clause fails, and a clause's text states the requirement, not the problem. Each example deployment is
+therefore looked up in the inventory.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from supportable.policy.clauses import Pack, Selecting
 def with_findings(
     courses: Sequence[IssuerForecast], packs: Mapping[str, Sequence[Pack]], batches: Iterable[Any], known: str
 ) -> tuple[IssuerForecast, ...]:
-    """Return the forecasts with a finding for each reason of a fall; `packs` have all their dates, by issuer."""
+    """Return the forecasts with a finding for each reason of a drop. `packs` are by issuer and not filtered by date."""
     examples = _looked_up({reason.key for course in courses for turn in course.turns for reason in turn.falls_because}, batches)
 
     @cache
@@ -43,7 +44,7 @@ def with_findings(
 
 
 def _looked_up(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:
-    """Return the deployments of these keys; no batch is read after the last of them."""
+    """Return the deployments with these keys, stopping once all are found."""
     found: dict[str, Deployment] = {}
     for batch in batches if keys else ():
         for place, key in enumerate(batch.column(KEY).cast("string").to_pylist()):

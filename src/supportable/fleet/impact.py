@@ -1,8 +1,7 @@
-"""Which few changes lift the most deployments to a level.
+"""Find the few changes that bring the most deployments to a support level ("lift" them).
 
-In: configurations with their ways, each a set of changes. Out: an order of changes, how many deployments each set lifts, and, where there
-are few changes, what the best set of each size lifts. What one would get wrong: a change alone lifts nothing where a way needs two, so the
-number lifted grows by leaps (it is not submodular), and the greedy order promises no share of what the best set lifts.
+A change achieves nothing by itself if a plan needs two. The number of lifted deployments is therefore not submodular, and the greedy order
+has no approximation guarantee. With few enough changes, the best set of each size is also computed exactly.
 """
 
 from __future__ import annotations
@@ -13,14 +12,14 @@ from typing import NamedTuple
 from supportable.facts.fact import Value, _Absent
 
 CANDIDATES_MAX = 400
-"""How many sets of changes are weighed against each other at each step, those first that most deployments miss."""
+"""The number of change sets compared at each step, starting with those that the most deployments lack."""
 
 TRIES_MAX = 1_500_000
-"""How many times a way is held against a set before the best sets are not looked for."""
+"""The exhaustive search is skipped if it would need more comparisons than this."""
 
 
 class Change(NamedTuple):
-    """What is done: `look` at a field (`value` is `None`), or `change` it to a value."""
+    """One step: `look` at a field (`value` is `None`), or `change` it to a value."""
 
     kind: str
     field: str
@@ -28,7 +27,7 @@ class Change(NamedTuple):
 
 
 class Liftable(NamedTuple):
-    """Deployments of one configuration: how many, what each costs, and the ways, of which any does."""
+    """The deployments of one configuration: their number, the cost for each, and alternative sets of changes that lift them."""
 
     deployments: int
     cost: int
@@ -36,9 +35,9 @@ class Liftable(NamedTuple):
 
 
 class Round(NamedTuple):
-    """Changes that are added to those before: `lifts` deployments now, `in_all` with those before, at `points` for those lifted now.
+    """One step of the greedy order. It lifts `lifts` more deployments at a cost of `points`, making `in_all` so far.
 
-    `steps` counts the changes so far; `most` is what the `best` set of so many lifts, `None` where that was not worked out.
+    `steps` is the number of changes so far. `most` is the number that the `best` set of that size lifts, or `None` if not computed.
     """
 
     changes: tuple[Change, ...]
@@ -51,12 +50,12 @@ class Round(NamedTuple):
 
 
 def order_of(change: Change) -> tuple[str, str, str, str]:
-    """Return what changes are put in order by: looks first, then by field and value."""
+    """Return the sort key of a change: checks first, then by field and value."""
     return ("0" if change.kind == "look" else "1", change.field, type(change.value).__name__, str(change.value))
 
 
 class Lifting:
-    """Ways as sets of bits, so that one is held against a set of changes in one operation."""
+    """Stores plans as bit sets, so that testing one against a set of changes is a single operation."""
 
     def __init__(self, found: Iterable[Liftable]) -> None:
         alike: dict[tuple[frozenset[frozenset[Change]], int], int] = {}
@@ -75,13 +74,13 @@ class Lifting:
         return sum(count for ways, count, _ in self.ways if any(not way & ~chosen for way in ways))
 
     def alone(self) -> tuple[tuple[tuple[Change, ...], int], ...]:
-        """Return each set of changes that is a way, and how many deployments it lifts by itself; most first."""
+        """Return each set of changes that is a complete plan, with the number of deployments that it lifts, largest first."""
         sets = sorted({way for ways, _, _ in self.ways for way in ways})
         found = [(self._named(one), self.lifted_by(one)) for one in sets]
         return tuple(sorted(found, key=lambda one: (-one[1], len(one[0]), [order_of(change) for change in one[0]])))
 
     def rounds(self) -> tuple[Round, ...]:
-        """Return the greedy order: at each step the changes that lift most deployments for each of them, until all are lifted."""
+        """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
         chosen, in_all, made = 0, 0, list[Round]()
         left, best = self.ways, self._best()
         while left:
@@ -114,9 +113,9 @@ class Lifting:
         return found
 
     def _best(self) -> dict[int, tuple[int, int]]:
-        """Return what the best set of each size lifts, and which set that is, by trying all; nothing where there are too many.
+        """Return the best set of each size and the number that it lifts, by exhaustive search; empty if there are too many sets.
 
-        Changes that stand in the same ways are one, for nothing is gained by half of them.
+        Changes that always occur together are treated as one, because a part of them achieves nothing.
         """
         together: dict[tuple[int, ...], int] = {}
         sets = sorted({way for ways, _, _ in self.ways for way in ways})

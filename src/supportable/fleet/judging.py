@@ -1,8 +1,6 @@
-"""The use cases of fleets: judge an inventory, and say what was found, why, and what to fetch next.
+"""Check an inventory: produce a summary and, optionally, a table with one row per deployment and issuer.
 
-In: an inventory, a mapping, packs and dates. Out: a table with a row a deployment and issuer, written whole or not at all, and a summary.
-Columns of the table: `key`, `issuer`, `applies` (yes, perhaps, no), `level`, `worst`, `best`, `failed` and `unknown` (clause ids),
-`deciding` (a smallest set of facts that decides it; empty when it is decided, NULL where it was not searched for).
+The table is written atomically; `docs/fleet-outputs.md` describes its columns.
 """
 
 from __future__ import annotations
@@ -56,15 +54,15 @@ GROUPS = ("workload.product", "workload.release")
 LABEL = "|label"
 SEARCHES = 50
 NORMAL = Path()
-"""No mapping: the inventory is Parquet in the normal form."""
+"""Used in place of a mapping when the inventory is normalised Parquet."""
 ENGINES = ("tables", "duckdb", "spark")
 
 Progress = Callable[[int | str], None]
-"""Is told how many deployments were judged so far; then, in words, what else takes a while."""
+"""Receives the number of deployments checked so far, and then a message for each further slow step."""
 
 
 class Asked(NamedTuple):
-    """How a fleet is to be judged."""
+    """The inventory, policies, dates and limits for a fleet check. Public as `supportable.fleets.Asked`."""
 
     inventory: str
     mapping: Path
@@ -73,24 +71,24 @@ class Asked(NamedTuple):
     as_of: str = ""
     known: str = ""
     searches: int = SEARCHES
-    """For how many different undecided deployments of an issuer a smallest set of deciding facts is searched; most frequent first."""
+    """For how many undecided configurations per issuer, most common first, to search for a smallest set of deciding facts."""
 
     alone: bool = True
-    """Whether to look for the facts that decide most undecided deployments alone, which costs several times the check."""
+    """Whether to look for single facts that decide the most deployments, which costs several times as much as the check."""
 
     different_max: int = DIFFERENT_MAX
-    """Where more deployments differ, none is answered, unless the rows of answers are asked for."""
+    """With more distinct configurations than this, none is answered, unless the table of answers is requested."""
 
     plans_max: int = 0
-    """So many different deployments get a plan for the actions that help most; without plans these are the fixes of findings."""
+    """The number of configurations to plan for the top actions. Without plans, the actions are the fixes of findings."""
 
     def load_mapping(self) -> InventoryMapping:
-        """Return the mapping, which may name the fields and values of the packs."""
+        """Load the mapping, after the vocabularies of the packs, whose fields and values it may use."""
         load_vocabularies(self.packs)
         return load_mapping(self.mapping)
 
     def question(self, cache: Path | None) -> Question:
-        """Return by which policies and for which day the inventory is judged."""
+        """Return the policies and dates to check against."""
         return Question(documents=self.documents, packs=self.packs, as_of=self.as_of, known=self.known, cache=cache)
 
 
@@ -102,12 +100,12 @@ def check_fleet(
     engine: str = "tables",
     answers: str | Path | None = None,
 ) -> FleetCheck:
-    """Judge every deployment of an inventory; write the table to `output` (see `fleet/output/outputs.py`) if it is given.
+    """Check every deployment of an inventory, and write the table to `output` if given (see `fleet/output/outputs.py`).
 
-    `engine` is `tables` or `duckdb`; `fleets_on_spark` has the third. `answers` is where a row with the answer for each deployment goes.
+    `engine` is `tables` or `duckdb`; for Spark, see `fleet/on_spark.py`. `answers` is the destination for the table of answers.
     """
     compiled = compiled_packs(asked.question(cache))
-    # The output ends last, when the inventory is closed: both may be tables of one database.
+    # Commit the output last, after closing the inventory: both may be tables of the same database.
     with _written(output) as writer, answers_written(answers) as answer_writer, opened_fleet(asked) as (fleet, folder):
         from supportable.fleet.engines.derived import with_derived
         from supportable.fleet.engines.issuers import IssuerJudge
@@ -156,7 +154,7 @@ def check_fleet(
 
 
 def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], passing: JudgedRows | None, writer: Output | None) -> None:
-    """Judge a batch for each issuer; its rows wait in `passing` only where what decides them is still to be searched."""
+    """Evaluate a batch for each issuer. Rows are buffered in `passing` only if deciding facts are still to be searched for."""
     for place, judge in enumerate(judges):
         rows = judge.take(batch, writer is not None)
         if passing is not None:
@@ -166,7 +164,7 @@ def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], passing: JudgedRows 
 
 
 def _write_rows(passing: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
-    """Write the rows that were kept, each with what decides it as far as that is searched for."""
+    """Search for deciding facts, then write the buffered rows with them."""
     on_progress("looking for the facts that decide the most common undecided results")
     decided_by = [judge.undecided.search(searches) for judge in judges]
     on_progress("writing the rows")
@@ -176,7 +174,7 @@ def _write_rows(passing: JudgedRows, writer: Output, judges: Sequence[IssuerJudg
 
 @contextmanager
 def opened_fleet(asked: Asked) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
-    """Open the inventory of `asked` through its mapping, or as it stands in the normal form; and a folder that is gone afterwards."""
+    """Open the inventory, through its mapping unless it is normalised, together with a temporary folder."""
     if asked.mapping == NORMAL:
         require_libraries()
         from supportable.fleet.engines.arrow import columns_of
@@ -212,7 +210,7 @@ def _engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[An
 
 
 def normalise(asked: Asked, output: Path) -> InventoryReport:
-    """Write an inventory in the normal form as a Parquet file, whole or not at all; return what became of its rows."""
+    """Write an inventory atomically as normalised Parquet, and return the report on its rows."""
     with opened_fleet(asked) as (fleet, _):
         from supportable.fleet.engines.arrow import save_parquet
 
@@ -222,7 +220,7 @@ def normalise(asked: Asked, output: Path) -> InventoryReport:
 
 
 def summary_of(issuer: str, found: Counted) -> IssuerSummary:
-    """Return what was counted for an issuer, as a value of the core."""
+    """Convert an engine's counts for one issuer into a summary."""
     groups = {name.removesuffix(LABEL): _groups(values) for name, values in found.groups.items()}
     return IssuerSummary(
         issuer=issuer,
@@ -250,13 +248,13 @@ def _groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]
 
 
 def says_of(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
-    """Return what each clause that fails or is unknown says."""
+    """Return the text of each clause that fails or is unknown."""
     named = {clause for one in issuers for clause, _ in (*one.failed, *one.unknown)}
     return {clause.id: clause.says for one in compiled for clause in one.pack.clauses if clause.id in named}
 
 
 def explain_key(asked: Asked, key: str, cache: Path | None) -> Judgement:
-    """Return the answer and the verdicts of one deployment, as `check` gives them; raise `UsageError` for a key that is not there."""
+    """Return the answer and verdicts of one deployment, as `check` would; raise `UsageError` if the key is not found."""
     mapping = asked.load_mapping()
     compiled = compiled_packs(asked.question(cache))
     with open_mapped(asked.inventory, mapping) as inventory:
@@ -273,13 +271,13 @@ def explain_key(asked: Asked, key: str, cache: Path | None) -> Judgement:
 
 
 def start_mapping(where: str) -> str:
-    """Return a mapping to start from, by looking at the columns of an inventory."""
+    """Generate a starter mapping from the columns of an inventory."""
     with open_inventory(where) as inventory:
         return propose_mapping(inventory)
 
 
 def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
-    """Return packs by their issuers."""
+    """Group packs by issuer."""
     found: dict[str, list[Compiled]] = {}
     for one in compiled:
         found.setdefault(one.pack.issuer, []).append(one)
@@ -287,13 +285,13 @@ def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
 
 
 def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
-    """Return packs by their issuers, for those that fleets are judged by."""
+    """Group packs by issuer, keeping only the issuers that assign support levels."""
     wanted = issuers_of_fleets([one.pack for one in compiled])
     return by_issuer(one for one in compiled if one.pack.issuer in wanted)
 
 
 def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
-    """Return the issuers, without those that ship for questions alone and require nothing: they give no cluster a level."""
+    """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
     involved = involved_issuers()
     found = {one.issuer for one in packs if involved.get(one.issuer) != () or any(each.kind == "requirement" for each in one.clauses)}
     return found or {one.issuer for one in packs}
@@ -304,7 +302,7 @@ def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
 
 
 def answering_for(asked: Asked, compiled: Sequence[Compiled], each: bool) -> Answering | None:
-    """Return what answers for a fleet: for `each` deployment, however many differ, where the rows are asked for."""
+    """Return the collector of answers, or `None` with `--document`. With `each`, it answers every deployment without a limit."""
     if asked.documents:
         if each:
             raise UsageError("`--answers` cannot be used with `--document`", None, "use only one of them")
@@ -315,7 +313,7 @@ def answering_for(asked: Asked, compiled: Sequence[Compiled], each: bool) -> Ans
 
 
 def actions_for(asked: Asked, answering: Answering | None, on_progress: Progress, cache: Path | None) -> Actions | None:
-    """Return what helps most, where there are answers."""
+    """Return the top actions, or `None` if there are no answers."""
     if answering is None or answering.too_many:
         return None
     topics = topics_of_fleet(asked) if asked.plans_max else []
@@ -323,7 +321,7 @@ def actions_for(asked: Asked, answering: Answering | None, on_progress: Progress
 
 
 def why_unanswered(asked: Asked, answering: Answering | None) -> str | None:
-    """Return why a fleet has no answers, where that is not what was asked for."""
+    """Explain why a fleet has no answers, unless the user turned them off."""
     if answering is None or not answering.too_many or not asked.different_max:
         return None
     limit = number(asked.different_max)
@@ -332,7 +330,7 @@ def why_unanswered(asked: Asked, answering: Answering | None) -> str | None:
 
 @contextmanager
 def answers_written(output: str | Path | None) -> Iterator[Output | None]:
-    """Give where the answers go."""
+    """Open the output for the table of answers, if one is requested."""
     if output is None:
         yield None
         return
@@ -343,7 +341,7 @@ def answers_written(output: str | Path | None) -> Iterator[Output | None]:
 
 @contextmanager
 def _written(output: str | Path | None) -> Iterator[Output | None]:
-    """Give where the rows go; they are written when the block ends well."""
+    """Open the output for the table of levels; it is committed if the block succeeds."""
     if output is None:
         yield None
         return
@@ -355,7 +353,7 @@ def _written(output: str | Path | None) -> Iterator[Output | None]:
 
 
 def refuse_itself(fleet: Fleet | NormalFleet, output: str | Path | None) -> None:
-    """Refuse to write over a file that is read."""
+    """Raise `UsageError` if the output would overwrite a file of the inventory."""
     if output is None or not Path(output).exists():
         return
     files = fleet.files if isinstance(fleet, NormalFleet) else [source.place.file for source in fleet.inventory.sources]
@@ -367,7 +365,7 @@ def refuse_itself(fleet: Fleet | NormalFleet, output: str | Path | None) -> None
 
 
 def render(found: FleetCheck, form: str, width: int, full: bool = False) -> str:
-    """Return the summary as text (`full` with what each issuer's documents say), JSON or HTML."""
+    """Render the summary as text, JSON or HTML. `full` adds the details by vendor to the text."""
     if form == "text":
         from supportable.fleet.reports import text as fleet_text
 

@@ -1,8 +1,7 @@
-"""A matrix -> small tables to look its truth up, one a column.
+"""Compile a matrix into a state machine with one small lookup table per column.
 
-In: a matrix and the classes of its columns. Out: `Walk`: start in state 0, look up `state * classes + class` in the table of
-each column in turn; the last table gives the truth (0, 1, 2). States that cannot end differently are one state, so the tables
-grow with what the matrix tells apart, not with the number of combinations.
+Start in state 0 and look up `state * classes + class` in each column's table in turn; the last table gives the truth (0, 1 or 2).
+Equivalent states are merged, so the tables grow with the distinctions that the matrix makes, not with the number of combinations.
 """
 
 from __future__ import annotations
@@ -14,20 +13,20 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.classes import Classes
 
 ENTRIES_MAX = 50_000
-"""Beyond so many entries a matrix is better written out as a formula."""
+"""Above this number of entries, a matrix is better written as a formula."""
 
 _Masks = tuple[int, int]
 
 
 class Walk(NamedTuple):
-    """One table a column, in the order of the columns; a matrix without columns has none and `truth` alone."""
+    """One table per column, in column order. A matrix without columns has only `truth`."""
 
     tables: tuple[tuple[int, ...], ...]
     truth: int
 
 
 def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
-    """Return the tables of the matrix, `None` when they would be too large."""
+    """Return the tables of a matrix, or `None` if they would be too large."""
     start: _Masks = ((1 << len(matrix.rows)) - 1,) * 2
     if not classes:
         return Walk((), _truth(matrix, start))
@@ -73,7 +72,7 @@ def _truth(matrix: Matrix, state: _Masks) -> int:
 
 
 def _merged(steps: list[list[int]], ends: list[int], widths: list[int]) -> tuple[tuple[int, ...], ...]:
-    """Make states one that lead to the same ends, from the last column to the first."""
+    """Merge equivalent states, working from the last column to the first."""
     tables: list[tuple[int, ...]] = []
     for step, width in zip(reversed(steps), reversed(widths), strict=True):
         rows = [tuple(ends[state] for state in step[first : first + width]) for first in range(0, len(step), width)]

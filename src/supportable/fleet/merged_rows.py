@@ -1,7 +1,6 @@
-"""Several rows of the normal form that stand for one deployment -> one row, and on what they disagree.
+"""Merge normalised rows that describe the same deployment.
 
-In: rows with one key, as plain values. Out: one row. What one would get wrong: a fact on which two rows disagree is unknown; a
-listing on which they disagree is unknown as a whole, and nothing is complete that one row does not call complete.
+A fact on which rows disagree is unknown. A listing on which they disagree, including on whether it is complete, is unknown as a whole.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ _ABSENT, _COMPLETE = absent_column(""), complete_column("")
 
 
 def merge_rows(rows: Sequence[Mapping[str, Any]]) -> tuple[dict[str, Any], tuple[str, ...]]:
-    """Return the row that these rows add up to, and the columns on which they disagree.
+    """Return the merged row, and the columns on which the rows disagree.
 
     >>> one, other = {"key": "a", "cluster.name": "x"}, {"key": "a", "cluster.name": "y", "cluster.failback": True}
     >>> merge_rows([one, other])
@@ -25,7 +24,7 @@ def merge_rows(rows: Sequence[Mapping[str, Any]]) -> tuple[dict[str, Any], tuple
     """
     merged: dict[str, Any] = {KEY: rows[0][KEY]}
     disagreements = []
-    # A field that is absent may have no column of its own.
+    # An absent field may have only its `|absent` column.
     names = dict.fromkeys(name.removesuffix(_ABSENT).removesuffix(_COMPLETE) for row in rows for name in row if name != KEY)
     for name in names:
         told = [row for row in rows if row.get(name) is not None or row.get(absent_column(name)) is True]

@@ -1,7 +1,7 @@
-"""The use case of a fleet that Spark judges: the answers of `fleet/judging.check_fleet`, worked out on a cluster.
+"""Check a fleet on Spark, with the same results as `fleet.judging.check_fleet`.
 
-In: what is asked, and where Spark is. Out: a table as a folder of files that Spark writes, whole or not at all, and a summary. An
-inventory in the normal form is read by Spark itself, from any address it knows; any other is read through its mapping here first.
+Spark reads a normalised inventory directly; any other is first read through its mapping on this machine. The table is written as a folder
+of files.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 
 class Cluster(NamedTuple):
-    """Where Spark is: a master, or the address of Spark Connect; without both, this machine. `session` is one that the caller has."""
+    """Where to run Spark: a master URL, a Spark Connect address or the caller's `session`. The default is this machine."""
 
     master: str | None = None
     remote: str | None = None
@@ -37,7 +37,7 @@ class Cluster(NamedTuple):
 
     @property
     def here(self) -> bool:
-        """Whether the executors read and write the files of this machine."""
+        """Whether the executors use this machine's file system."""
         from supportable.fleet.engines.spark_session import is_here
 
         if self.session is not None:
@@ -50,13 +50,13 @@ def check_fleet(
     output: str | None,
     on_progress: judging.Progress,
     cache: Path | None,
-    cluster: Cluster = Cluster(),  # noqa: B008 - a value
+    cluster: Cluster = Cluster(),  # noqa: B008 - immutable
     answers: str | None = None,
 ) -> FleetCheck:
-    """Judge every deployment of an inventory on Spark; write the table to the folder `output` (its ending says how) if it is given.
+    """Check every deployment on Spark, and write the table to the folder `output` if given; its extension selects the format.
 
-    Answers and life cycles are those of the embedded engine, worked out here. For them the rows of an inventory elsewhere pass through this
-    machine, a part at a time, unless only the strict levels are asked for.
+    Answers and life cycles are computed in this process. A remote inventory is therefore streamed through this machine, one partition at a
+    time, unless only support levels are requested.
     """
     from supportable.fleet.engines.issuers import IssuerJudge
     from supportable.fleet.engines.spark_fleet import batches_of, count_frame, format_of, refuse_existing, rows_frame, write_rows
@@ -106,7 +106,7 @@ def check_fleet(
 def _answered(
     asked: judging.Asked, compiled: Sequence[Compiled], batches: Iterable[Any], answers: str | None
 ) -> tuple[Answering | None, Endings]:
-    """Answer for the batches of an inventory; write the rows to `answers` if it is given."""
+    """Compute answers and end-of-support dates for the batches, and write the table of answers to `answers` if given."""
     from supportable.fleet.engines.derived import with_derived
 
     answering, endings = judging.answering_for(asked, compiled, answers is not None), Endings(compiled, asked.as_of, asked.known)
@@ -122,7 +122,7 @@ def _answered(
 
 
 def _address(output: str, cluster: Cluster) -> str:
-    """Return an output as Spark names it; raise `EngineError` if it is there already."""
+    """Return an output location as Spark expects it; raise `EngineError` if a local one already exists."""
     if "://" in output or not cluster.here:
         return output
     path = Path(output).absolute()
@@ -135,7 +135,7 @@ def _address(output: str, cluster: Cluster) -> str:
 
 @contextmanager
 def _session(cluster: Cluster) -> Iterator[SparkSession]:
-    """Give the caller's session, or one of our own that ends here."""
+    """Yield the caller's session, or a new one that is stopped afterwards."""
     if cluster.session is not None:
         yield cluster.session
         return
@@ -150,7 +150,7 @@ def _session(cluster: Cluster) -> Iterator[SparkSession]:
 
 @contextmanager
 def _frame(session: SparkSession, asked: judging.Asked, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
-    """Give the inventory as a data frame in the normal form, what became of its rows, and its file on this machine."""
+    """Yield the normalised inventory as a data frame, the report on its rows, and its local file if it has one."""
     from supportable.fleet.engines.spark_fleet import frame_of, read_frame
 
     if asked.mapping == judging.NORMAL:

@@ -1,7 +1,6 @@
-"""The use cases of fleets over time: how levels go on by the calendar, and what another policy, day or inventory changed.
+"""Forecast a fleet's support levels, and compare them across policies, dates or inventories.
 
-In: inventories, mappings, packs and dates. Out: a `FleetForecast` or a `FleetDiff`. The packs
-of all moments are joined (`fleet/snapshots.py`), so an inventory is read and judged once, however many days there are.
+The packs of all dates are merged (`fleet/snapshots.py`), so an inventory is evaluated once, however many dates there are.
 """
 
 from __future__ import annotations
@@ -50,17 +49,17 @@ if TYPE_CHECKING:
 
 
 Watching = Answering | Endings
-"""Takes the batches of a fleet while they are judged."""
+"""Receives the batches of a fleet while they are evaluated."""
 
 Named = dict[str, list[Pack]]
-"""Packs as they are written, by issuer."""
+"""Packs by issuer, not filtered by date."""
 
 ANSWERED_MAX = 2_000
-"""A forecast opens with the answers of its first day where no more deployments differ: more would take longer than the forecast."""
+"""A forecast includes the answers for its first day only up to this many configurations; more would dominate its run time."""
 
 
 def forecast_fleet(asked: Asked, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
-    """Judge an inventory for every day from `asked.as_of` to `until` on which a document, a clause or a row of a table begins or ends."""
+    """Evaluate an inventory for each date from `asked.as_of` to `until` on which a document, clause or table row starts or ends."""
     mapping = asked.load_mapping()
     issuers = _by_issuer([with_topics(pack, mapping.topics) for pack in whole_packs(asked.packs, asked.documents, cache)])
     made = {issuer: _forecast_tables(issuer, packs, asked, until) for issuer, packs in issuers.items()}
@@ -136,14 +135,14 @@ def _levels(states: Any, counts: Any) -> dict[str, int]:
 
 
 class _Moved(NamedTuple):
-    """The moves with the rows that make each, and the clauses behind each kind."""
+    """The level changes with their rows, and the clauses responsible for each kind of change."""
 
     moves: list[tuple[Move, Any]]
     because: dict[str, tuple[Reason, ...]]
 
 
 def _moved(behind: changes.Behind, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any) -> _Moved:
-    """Compare two sides of patterns that stand for `counts` rows each, `keys` being the first of them."""
+    """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
     import numpy as np
 
     from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, kept, state_word
@@ -176,9 +175,9 @@ def _ranked(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
 
 
 def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
-    """Return the packs of one side of a comparison, and how to tell them.
+    """Return the packs for one side of a comparison, and their description.
 
-    They are `whole`, with each named pack (`PACK@REVISION`) in the place of the one of its id.
+    Each named pack (`PACK@REVISION`) replaces the pack in `whole` that has the same id.
     """
     chosen = [named_pack(one) for one in named]
     replaced = {one.id for one in chosen}
@@ -187,11 +186,11 @@ def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[
 
 
 ROWS_COMPARED = 1_000_000
-"""Deployments whose answers are compared one by one."""
+"""The largest number of deployments whose answers are compared individually."""
 
 
 class Compared(NamedTuple):
-    """One side of a comparison: an inventory with its mapping, packs as written, and dates."""
+    """One side of a comparison: an inventory, its mapping, the unfiltered packs and the dates."""
 
     inventory: str
     mapping: Path
@@ -202,7 +201,7 @@ class Compared(NamedTuple):
 
 
 def diff_fleets(before: Asked, after: Asked, named_before: Sequence[str], named_after: Sequence[str], on_progress: Progress) -> FleetDiff:
-    """Compare two sides; the named packs (`PACK@REVISION`) stand in the place of those that ship."""
+    """Compare two sides, with the named packs (`PACK@REVISION`) replacing the built-in ones."""
     whole = whole_packs(before.packs, ())
     sides = []
     for asked, named in ((before, named_before), (after, named_after)):
@@ -214,7 +213,7 @@ def diff_fleets(before: Asked, after: Asked, named_before: Sequence[str], named_
 
 
 def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> FleetDiff:
-    """Judge a fleet before and after, and say what moved, because of which clauses, and how much is owed to what."""
+    """Evaluate both sides, and return the changes with the responsible clauses and the share of each cause."""
     topics = {topic for side in (before, after) for topic in load_mapping(side.mapping).topics}
     policies = [([with_topics(pack, topics) for pack in side.packs], side.known) for side in (before, after)]
     issuers = sorted(issuers_of_fleets([pack for packs, _ in policies for pack in packs]))
@@ -235,7 +234,7 @@ def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> Flee
 
 
 def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], days: Sequence[str]) -> MomentTables:
-    """Return the tables of the four moments: policy and day before and after, the day changing first."""
+    """Return the tables for the four combinations of policy and date, with the date varying fastest."""
     from supportable.fleet.engines.snapshots import compile_moments
 
     sides = [([Selecting(pack) for pack in packs if pack.issuer == issuer], known) for packs, known in policies]
@@ -250,14 +249,14 @@ def _words(made: MomentTables) -> list[str]:
 def _one_inventory(
     made: Mapping[str, MomentTables], chosen: Compared, on_progress: Progress, watching: Sequence[Watching]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
-    """Return for each issuer the patterns of rows; both sides are the same rows."""
+    """Return each issuer's row patterns when both sides have the same inventory."""
     with _opened(chosen) as inventory:
         fleet = Fleet(inventory, load_mapping(chosen.mapping))
         return _patterns(made, fleet, on_progress, watching), (fleet.report(),)
 
 
 def _patterns(made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, watching: Sequence[Watching] = ()) -> dict[str, Any]:
-    """Judge a fleet; return for each issuer the table of the masks that rows have, each with its number of rows."""
+    """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
     from supportable.fleet.engines.snapshots import Patterns, mask_columns
 
     found = {issuer: Patterns(_words(tables)) for issuer, tables in made.items()}
@@ -279,7 +278,7 @@ def _judged(
     from supportable.fleet.engines.topics import with_unused_topics
 
     judges, done = {issuer: Judging(tables.tables) for issuer, tables in made.items()}, 0
-    # Of two inventories that are compared, one may have no column for a topic of the other.
+    # When two inventories are compared, one may lack a topic column of the other.
     read_by_clauses = columns_read(tables.joined.pack for tables in made.values())[0]
     for read in with_doubts(fleet):
         batch = with_derived(with_unused_topics(read, read_by_clauses))
@@ -294,7 +293,7 @@ def _judged(
 def _two_inventories(
     made: Mapping[str, MomentTables], before: Compared, after: Compared, on_progress: Progress, watching: Sequence[Watching]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
-    """Return for each issuer the patterns of pairs of rows with one key; a side that has no such row has NULLs."""
+    """Return each issuer's patterns of row pairs matched by key; a side that lacks the row has NULLs."""
     reports = []
     tables: dict[str, list[str]] = {issuer: [] for issuer in made}
     with _opened(before) as first, _opened(after) as second:
@@ -310,7 +309,7 @@ def _two_inventories(
 def _kept_masks(
     made: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, watching: Watching
 ) -> dict[str, str]:
-    """Write keys and masks of an inventory, one Parquet file an issuer; return their paths."""
+    """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
     import pyarrow as pa
     import pyarrow.parquet as pq
 
@@ -333,7 +332,7 @@ def _paired(connection: Any, made: MomentTables, paths: Sequence[str]) -> Any:
     columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in words)
     sides = "b.key IS NOT NULL AS here_b, a.key IS NOT NULL AS here_a"
     query = (
-        f"SELECT {sides}, {columns}, count(*) AS count, min(coalesce(b.key, a.key)) AS key "  # noqa: S608 - names of our own
+        f"SELECT {sides}, {columns}, count(*) AS count, min(coalesce(b.key, a.key)) AS key "  # noqa: S608 - generated names
         "FROM read_parquet($before) b FULL JOIN read_parquet($after) a USING (key) GROUP BY ALL ORDER BY key"
     )
     return connection.sql(query, params={"before": paths[0], "after": paths[1]}).to_arrow_table()
@@ -380,7 +379,7 @@ def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
 
 
 def _filled(table: Any) -> Any:
-    """Return masks of rows that are not there as empty masks."""
+    """Replace the NULL masks of missing rows with empty masks."""
     import pyarrow as pa
     import pyarrow.compute as pc
 

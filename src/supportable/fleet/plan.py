@@ -1,9 +1,7 @@
-"""The use case of plans for a fleet: an inventory, packs and a model of changes -> what to change in which deployments, and by when.
+"""Plan the changes for every deployment of an inventory, with due dates.
 
-In: what `fleet check` is asked for, and what `plan` is asked for. Out: a `FleetPlanned`, and a table of one row a deployment, written whole
-or not at all. Columns: `key`; `level`, `worst`, `best` over all issuers asked (NULL as in `fleet check`); `standing` (one of `STANDINGS`);
-`configuration` (a number), `cost`, `proven` and `changes`: NULL where no plan was asked for, cost and changes also where no way was found;
-`status`, `headline` and `conditions` of the answer; `due`, the day of the first work, and `steps` in words.
+The result is a `FleetPlanned` and, optionally, an atomically written table with one row per deployment. `docs/fleet-plans.md` describes its
+columns.
 """
 
 from __future__ import annotations
@@ -36,13 +34,13 @@ FORMATS = ("text", "json", "html", "csv")
 _KIND = "|kind"
 
 CONFIGURATIONS_MAX = 2_000
-"""So many configurations get a plan, those of most deployments first."""
+"""The number of configurations that get a plan, most common first."""
 
 
 def plan_fleet(asked: Asked, wish: Request, output: str | Path | None, on_progress: Progress, cache: Path | None) -> FleetPlanned:
-    """Plan for each configuration of an inventory as `plan` does, to last three years or until `wish.until`, and add the work up.
+    """Plan each configuration as `plan` does, to last three years or until `wish.until`, and aggregate the work.
 
-    The table goes to `output` (see `fleet/output/outputs.py`) if it is given.
+    The table is written to `output` if given (see `fleet/output/outputs.py`).
     """
     if output is None:
         return _planned(asked, wish, None, None, on_progress, cache)
@@ -113,7 +111,7 @@ def _planned(
 def _sorted_rows(
     fleet: Any, judging: Any, known: Any, answering: Answering | None, passing: JudgedRows | None, on_progress: Progress
 ) -> tuple[Counter[str], dict[int | None, int]]:
-    """Sort the rows into configurations; return how many have which standing, and the place of each configuration's answer."""
+    """Group the rows into configurations. Return the counts by status, and the index of each configuration's answer."""
     from supportable.fleet.engines.derived import with_derived
 
     counted: Counter[str] = Counter()
@@ -131,7 +129,7 @@ def _sorted_rows(
 
 
 def _plans(planning: Planning, known: Any, answers: Mapping[int | None, Answer], on_progress: Progress) -> list[ConfigurationPlan]:
-    """Return the plan of each configuration; those of most deployments first, so that what is left out concerns few."""
+    """Return the plan for each configuration. The most common are planned first, so the limit affects few deployments."""
     plans = [ConfigurationPlan("not searched")] * len(known.counts)
     order = sorted(range(len(plans)), key=lambda number: (-known.counts[number], known.keys[number]))[:CONFIGURATIONS_MAX]
     for done, number in enumerate(order, 1):
@@ -141,14 +139,14 @@ def _plans(planning: Planning, known: Any, answers: Mapping[int | None, Answer],
 
 
 def _with_kinds(rows: Any, kinds: Any) -> Any:
-    """Return rows with the place of the answer of each."""
+    """Append the index of each row's answer."""
     import pyarrow as pa
 
     return rows.append_column(_KIND, pa.nulls(rows.num_rows, pa.int64()) if kinds is None else pa.array(kinds))
 
 
 def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
-    """Return rows with their answers and plans; without `answers` the status is the one that a plan began with."""
+    """Add answers and plans to the rows. Without `answers`, the status is the one from which the plan started."""
     import pyarrow as pa
 
     from supportable.fleet.engines.levels import ROWS
@@ -173,13 +171,13 @@ def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answe
 
 
 def render(found: FleetPlanned, form: str, width: int) -> str:
-    """Return what was found as text, JSON or HTML."""
+    """Render the result as text, JSON or HTML."""
     module = import_module(f"supportable.fleet.reports.plan_{form}")
     return str(module.render(found, width) if form == "text" else module.render(found))
 
 
 def plan_fleet_as_csv(asked: Asked, wish: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlanned, str]:
-    """Return what was found, and its table as CSV."""
+    """Return the result, and its table as CSV."""
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         path = Path(folder) / "rows.csv"
         found = plan_fleet(asked, wish, path, on_progress, cache)

@@ -1,7 +1,6 @@
-"""What a plan for a fleet comes to: configurations with their plans -> the changes in their order, what they lift, and what nothing lifts.
+"""Aggregate the plans of all configurations: the changes in order of benefit, and the blockers.
 
-In: plans of `fleet/plans.py`, with the number of deployments of each. Out: `FleetPlanned`, for a report to show. What one would get
-wrong: `standings` are strict and of today; what is planned for rests on the answer, and on the years to come.
+`standings` reflect today's levels without assumptions, whereas plans are based on the answer and on the years ahead.
 """
 
 from __future__ import annotations
@@ -20,21 +19,22 @@ from supportable.fleet.results import Ranked
 from supportable.plan.cost_model import Model
 
 STANDINGS = ("at the level", "below", "undecided", "silent")
-"""How a deployment stands before any change; silent: none of the issuers says anything about it."""
+"""A deployment's status relative to the target level before any change; `silent` means that no issuer covers it."""
 
 OUTCOMES = ("proven", "not proven", "no way", "not known", "not found", "not searched")
-"""What came of a configuration: a way of which none is cheaper is proven; one of which that was not found out; there is none;
-it depends on a question; none was found in time; none was looked for, because too many configurations differ."""
+"""The result of planning a configuration, in this order: a plan proven cheapest; a plan not proven cheapest; no plan exists; it depends
+on an open question; none found in time; not attempted because there are too many configurations.
+"""
 
 Valued = tuple[tuple[Value | _Absent, int], ...]
-"""Values with numbers of deployments, most first."""
+"""Values with their deployment counts, largest first."""
 
 
 class ChangeReport(NamedTuple):
-    """One change: what it is in words, at how many deployments and at what cost in all (`points`) it is made for those it lifts now.
+    """One change, its description, and the number of deployments that it helps to lift in its round.
 
-    `turns_out`: the values that plans count on, where it is a look. `comes_with`: what the same work sets anew, and to what. `clauses` are
-    in the way without it.
+    `turns_out` holds the values that plans expect a check to find. `comes_with` holds the other fields that the same work sets, with their
+    values. `clauses` are those that require the change.
     """
 
     change: Change
@@ -46,21 +46,21 @@ class ChangeReport(NamedTuple):
 
 
 class Lift(NamedTuple):
-    """Changes that come next, what they lift, and each in words."""
+    """One round of the greedy order, with a report for each of its changes."""
 
     round: Round
     changes: tuple[ChangeReport, ...]
 
 
 class WaySet(NamedTuple):
-    """A set of changes that is a whole way, and how many deployments it lifts by itself."""
+    """A set of changes that is a complete plan, and the number of deployments that it lifts by itself."""
 
     changes: tuple[Change, ...]
     deployments: int
 
 
 class Blocked(NamedTuple):
-    """Clauses that nothing meets (or that cannot be met together), in how many deployments, and the key of one of them."""
+    """Clauses that cannot be met, alone or together, with the number of affected deployments and an example key."""
 
     clauses: tuple[str, ...]
     deployments: int
@@ -69,12 +69,12 @@ class Blocked(NamedTuple):
 
 
 class FleetPlanned(NamedTuple):
-    """The answer for an inventory.
+    """The result of planning for an inventory.
 
-    `standings` counts deployments; `outcomes` and `deployments` count configurations and deployments that were planned for, by `OUTCOMES`.
-    `lifts` is the greedy order of changes, `alone` each set that lifts by itself, `blocked` what nothing lifts. `first` are the fields that
-    say what runs, with how many deployments of which nobody knows them and for which nothing is planned therefore. `jobs` is the work
-    by its days; `lasting` deployments need none until `until`. `named` are the issuers that alone were asked.
+    `standings` counts deployments. `outcomes` and `deployments` count the planned configurations and deployments by `OUTCOMES`. `lifts` is
+    the greedy order of changes, `alone` lists each complete set, and `blocked` the blockers. `first` counts the deployments that have no
+    plan because a field that identifies their software is unknown. `jobs` is the work by due date; `lasting` deployments need none before
+    `until`. `named` holds the issuers that the user selected.
     """
 
     where: str
@@ -100,11 +100,11 @@ class FleetPlanned(NamedTuple):
     offers: Ranked
     short: Ranked
     answers: FleetAnswers | None = None
-    """The answers before any work, as `fleet check` gives them; `None` where too many deployments differ."""
+    """The answers before any work, as in `fleet check`; `None` if there are too many configurations."""
     plans: tuple[ConfigurationPlan, ...] = ()
-    """The plan of each configuration, by the number that rows have."""
+    """The plan for each configuration, indexed by the `configuration` column."""
     waiting: tuple[tuple[str, int, str], ...] = ()
-    """What is wrong with deployments that have no plan until a question is answered: the findings, how many, and one of them."""
+    """Problems of deployments whose plan depends on an open question: the text, the count and an example key."""
 
     @property
     def planned(self) -> int:
@@ -113,12 +113,12 @@ class FleetPlanned(NamedTuple):
 
     @property
     def lifted(self) -> int:
-        """How many of them have a way."""
+        """How many of them have a plan."""
         return self.deployments["proven"] + self.deployments["not proven"]
 
 
 class WeighedPlans:
-    """The plans of all configurations, weighed against each other."""
+    """The plans of all configurations, weighted by their numbers of deployments."""
 
     def __init__(self, found: Sequence[Configuration], model: Model) -> None:
         self.found, self.model = found, model
@@ -137,14 +137,14 @@ class WeighedPlans:
                     self.chosen[number], self.lifted_in[number] = way, at
 
     def outcomes(self, weighed: bool) -> dict[str, int]:
-        """Return how many configurations came to each outcome; `weighed`: how many deployments."""
+        """Count configurations by outcome, or deployments if `weighed`."""
         counted = Counter[str]()
         for one in self.found:
             counted[one.plan.outcome] += one.deployments if weighed else 1
         return {one: counted[one] for one in OUTCOMES}
 
     def lifts(self) -> tuple[Lift, ...]:
-        """Return the order of changes, each with what it is done for."""
+        """Return the greedy order of changes, each with its reasons."""
         return tuple(Lift(one, tuple(self._told(at, change) for change in one.changes)) for at, one in enumerate(self.rounds))
 
     def _told(self, at: int, change: Change) -> ChangeReport:
@@ -179,7 +179,7 @@ class WeighedPlans:
         return tuple(WaySet(*one) for one in self.lifting.alone())
 
     def blocked(self) -> tuple[Blocked, ...]:
-        """Return the clauses in the way where there is no way, most deployments first."""
+        """Return the clauses that make a plan impossible, most deployments first."""
         found: dict[object, Blocked] = {}
         for one in self.found:
             if one.plan.outcome == "no way":

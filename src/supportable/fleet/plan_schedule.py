@@ -1,7 +1,6 @@
-"""The plans of all configurations -> the work of a fleet by the day on which it is due.
+"""Group the tasks of all configurations by due date.
 
-In: configurations with their plans. Out: `Job`, what is not supported first, then by day. What one would get wrong: a cluster with work
-now and later stands in two jobs.
+Among tasks due now, unsupported deployments come first. A cluster that needs work both now and later appears in two jobs.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ KEYS_MAX = 5
 
 
 class Configuration(NamedTuple):
-    """A configuration with its plan: how many deployments it has, the keys of some, and how many have which label."""
+    """A configuration with its plan, deployment count, example keys and counts by label."""
 
     plan: ConfigurationPlan
     deployments: int
@@ -26,7 +25,7 @@ class Configuration(NamedTuple):
 
 
 class Job(NamedTuple):
-    """The same steps on some deployments, by a day (`None`: now); `hours` are for all of them."""
+    """Steps shared by several deployments, with their due date (`None`: now) and total `hours`."""
 
     by: str | None
     steps: tuple[str, ...]
@@ -68,14 +67,14 @@ def _job(pairs: Sequence[tuple[Task, Configuration]]) -> Job:
 
 
 def waiting_of(found: Sequence[Configuration]) -> tuple[tuple[str, int, str], ...]:
-    """Return what is wrong where the plan waits for an answer, with the number of deployments and the key of one; most first."""
+    """Return the problems whose plan depends on an open question, with a count and an example key, largest first."""
     waiting = [(" ".join(dict.fromkeys(one.plan.waiting)), one) for one in found if one.plan.waiting]
     keys = {text: one.keys[0] for text, one in reversed(waiting)}
     return tuple((text, count, keys[text]) for text, count in tallied(((text,), one.deployments) for text, one in waiting))
 
 
 def tallied(texts: Iterable[tuple[Iterable[str], int]]) -> Groups:
-    """Return each text with the number of deployments that it is said of, most first."""
+    """Return each text with the number of deployments that it applies to, largest first."""
     counted = Counter[str]()
     for said, count in texts:
         counted.update(dict.fromkeys(said, count))

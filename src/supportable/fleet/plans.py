@@ -1,7 +1,5 @@
-"""The plan of one configuration of a fleet -> the little of it that is counted.
-
-In: what `plan` makes of one deployment. Out: a `ConfigurationPlan`. What one would get wrong: nothing to change is not the same as
-supported; such a deployment may hang on a question.
+"""Reduce the plan for one configuration to the parts that fleet reports count.//"Nothing to change" does not mean supported: the
+deployment may still depend on an open question.
 """
 
 from __future__ import annotations
@@ -21,11 +19,11 @@ from supportable.plan.steps import Way
 from supportable.verdict.deciding import FactRef
 
 NOTHING_TO_DO, NOBODY_SPEAKS = "nothing to do", "nobody speaks"
-"""What comes of a configuration that is not counted as planned for."""
+"""Outcomes of configurations that are not counted as planned."""
 
 
 class FleetWay(NamedTuple):
-    """The changes of a plan, each with the slots it is made at and the clauses that ask for it; `comes` with other work."""
+    """The changes of a plan, each with its slots and the clauses that require it. `comes` holds slots set as a side effect."""
 
     changes: Mapping[Change, tuple[FactRef, ...]]
     clauses: Mapping[Change, tuple[str, ...]]
@@ -34,7 +32,7 @@ class FleetWay(NamedTuple):
 
 
 class Task(NamedTuple):
-    """Steps with one last day (`None`: now), why, and their hours of work."""
+    """Steps that share a due date (`None`: now), with their reasons and hours of work."""
 
     by: str | None
     why: tuple[str, ...]
@@ -43,10 +41,10 @@ class Task(NamedTuple):
 
 
 class ConfigurationPlan(NamedTuple):
-    """What was found for one configuration, and its `status` before.
+    """The plan for one configuration, and its `status` beforehand.
 
-    `core` are the clauses that cannot be met where there is no way, `walls` the same in words. `first` are the fields that say what runs
-    and that nobody knows. `asks` is what is to be found out, or asked of a vendor; `short` what ends too early all the same.
+    If no plan exists, `core` holds the clauses that cannot be met and `walls` describes them. `first` holds the unknown fields that
+    identify the software. `asks` holds the questions for the user or a vendor, and `short` the support that still ends too early.
     """
 
     outcome: str
@@ -62,11 +60,11 @@ class ConfigurationPlan(NamedTuple):
     offers: tuple[str, ...] = ()
     short: tuple[str, ...] = ()
     waiting: tuple[str, ...] = ()
-    """What is known to be wrong, where no change can be planned until a question is answered."""
+    """The known problems, if no change can be planned until a question is answered."""
 
 
 def counted_of(planned: Planned) -> ConfigurationPlan:
-    """Return what counts of a plan."""
+    """Extract the parts of a plan that fleet reports count."""
     plan, advice, said = planned.plan, planned.advice, said_of(planned)
     assert advice is not None
     outcome = _outcome(planned)
@@ -106,7 +104,7 @@ def _outcome(planned: Planned) -> str:
 def _tasks(planned: Planned, said: SaidPlan) -> Iterator[Task]:
     assert planned.advice is not None
     nodes = len(planned.plan.deployment.listing("nodes").items)
-    # The plan for a machine also reckons with a node that nobody named, which is no work.
+    # The plan for a single machine includes a hypothetical extra node, which adds no work.
     machine = planned.advice.machine
     matters = tuple(dict.fromkeys(printable(one.text) for one in planned.advice.before.findings))
     for phase, told in zip(planned.advice.phases, said.phases, strict=True):

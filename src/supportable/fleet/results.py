@@ -1,6 +1,6 @@
-"""What a fleet comes to: the answers of `fleet check`, `fleet forecast` and `fleet diff`, for a report to show.
+"""Result types of `fleet check`, `fleet forecast` and `fleet diff`.
 
-In: nothing (values). A deployment is counted under one of `LEVELS` for each issuer, so that the counts of an issuer add up to the fleet.
+For each issuer, a deployment is counted under exactly one of `LEVELS`, so the counts add up to the size of the fleet.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from supportable.fleet.answered import Actions, Changed, FleetAnswers, Loss, Mat
 from supportable.pages.levels import LEVELS, Group
 
 NOT_THERE = "not there"
-"""In a comparison of two inventories: the deployment is in the other one only."""
+"""In a comparison of two inventories, the state of a deployment that is only in the other one."""
 
 KINDS = (
     "falls",
@@ -26,51 +26,51 @@ KINDS = (
     "is new",
     "is gone",
 )
-"""How a deployment can change, worst first. It falls or rises where the best that is still possible changes."""
+"""The ways in which a level can change. It falls or rises if the best possible level changes. These are JSON values."""
 
 Ranked = tuple[tuple[str, int], ...]
-"""Names with numbers of deployments, most first."""
+"""Names with their deployment counts, largest first."""
 
 
 class IssuerSummary(NamedTuple):
-    """What one issuer's documents say of a fleet: deployments by level, failing and unknown requirements, what would decide most."""
+    """One issuer's results for a fleet: counts by level, failed and unknown requirements, and deciding facts."""
 
     issuer: str
     levels: Mapping[str, int]
     failed: Ranked
     unknown: Ranked
     deciding: Ranked
-    """Facts of which each alone decides so many undecided deployments, most first."""
+    """Facts with the number of undecided deployments that each would decide by itself, largest first."""
     searched: int
-    """Undecided deployments for which that was worked out."""
+    """The number of undecided deployments for which `deciding` was computed."""
     groups: Mapping[str, tuple[Group, ...]]
-    """Deployments by level for each value of each column to group by (fields, and labels of the mapping); the largest groups first."""
+    """Counts by level for each value of each grouping column (fields and labels), largest group first."""
 
 
 class FleetCheck(NamedTuple):
-    """What became of an inventory. `report` is the `InventoryReport` of what could not be read."""
+    """The result of checking an inventory. `report` is its `InventoryReport`."""
 
     where: str
     issuers: tuple[IssuerSummary, ...]
     report: Any
     says: Mapping[str, str]
-    """What each clause that fails or is unknown says."""
+    """The text of each clause that fails or is unknown."""
     as_of: str
     known: str
     answers: FleetAnswers | None = None
-    """The answer for each deployment, counted; `None` for a fleet in which too many differ."""
+    """The aggregated answers; `None` if there are too many configurations."""
     losses: tuple[Loss, ...] = ()
-    """What leaves support, the next first."""
+    """Upcoming end-of-support dates, earliest first."""
     ended: tuple[Matter, ...] = ()
-    """Life cycles that are over, whatever else is known."""
+    """Life cycles that have ended, regardless of any other facts."""
     unanswered: str | None = None
     """Why there are no answers, and how to get them."""
     actions: Actions | None = None
-    """What helps most, where there are answers."""
+    """The top actions, if there are answers."""
 
     @property
     def standing(self) -> str:
-        """`met` when every deployment about which somebody speaks is full, else `not met`, `undecided` or `nothing`."""
+        """`met` if every covered deployment is fully supported; otherwise `not met`, `undecided` or `nothing`."""
         counted = {level: sum(one.levels.get(level, 0) for one in self.issuers) for level in LEVELS}
         if counted["limited"] or counted["unsupported"]:
             return "not met"
@@ -80,9 +80,9 @@ class FleetCheck(NamedTuple):
 
 
 class Reason(NamedTuple):
-    """A clause that is behind a change, in how many deployments, and the key of one of them.
+    """A clause responsible for a change, with the number of affected deployments and an example key.
 
-    `finding` says what is wrong with that one, where a forecast has it fall.
+    For a drop in a forecast, `finding` describes the problem of that example.
     """
 
     clause: str
@@ -92,7 +92,7 @@ class Reason(NamedTuple):
 
 
 class Move(NamedTuple):
-    """Deployments that were counted as `before` and are counted as `after`, and the key of one of them."""
+    """Deployments whose level changed from `before` to `after`, with an example key."""
 
     kind: str
     before: str
@@ -102,7 +102,7 @@ class Move(NamedTuple):
 
 
 class Turn(NamedTuple):
-    """A day on which policy changes what it says: what moves, and because of which clauses (for falls and for all else apart)."""
+    """A date on which levels change, with the responsible clauses, listed separately for drops and other changes."""
 
     day: str
     moves: tuple[Move, ...]
@@ -115,7 +115,7 @@ class Turn(NamedTuple):
 
 
 class IssuerForecast(NamedTuple):
-    """The levels of a fleet by one issuer: from each day of `steps` on until the next; and the days on which deployments move."""
+    """One issuer's forecast: the counts by level from each date in `steps` until the next, and the dates with changes."""
 
     issuer: str
     steps: tuple[tuple[str, Mapping[str, int]], ...]
@@ -123,7 +123,7 @@ class IssuerForecast(NamedTuple):
 
 
 class FleetForecast(NamedTuple):
-    """How the levels of an inventory go on from `first` to `until` if nobody changes anything, by what was published until `known`."""
+    """The levels of an unchanged inventory from `first` to `until`, based on policies published up to `known`."""
 
     where: str
     issuers: tuple[IssuerForecast, ...]
@@ -133,15 +133,15 @@ class FleetForecast(NamedTuple):
     until: str
     known: str
     losses: tuple[Loss, ...] = ()
-    """What leaves support until then, the next first."""
+    """End-of-support dates in the period, earliest first."""
     answers: FleetAnswers | None = None
-    """The answers on the first day, as `fleet check` gives them; `None` where too many deployments differ."""
+    """The answers on the first day, as in `fleet check`; `None` if there are too many configurations."""
 
 
 class Shares(NamedTuple):
-    """How much of a change is owed to the evidence (another inventory), the policy (other packs, or other publications) and the calendar.
+    """The parts of a change caused by the inventory (`evidence`), the policy and the date (`calendar`).
 
-    Numbers of deployments; the three add up to the deployments that changed (Shapley values, `fleet/changes.py`).
+    They are measured in deployments and add up to the number that changed (Shapley values; see `fleet/changes.py`).
     """
 
     evidence: Fraction
@@ -150,14 +150,14 @@ class Shares(NamedTuple):
 
 
 class Shift(NamedTuple):
-    """One move, with what it is owed to."""
+    """A level change with its causes."""
 
     move: Move
     shares: Shares
 
 
 class IssuerDiff(NamedTuple):
-    """What changed for one issuer: levels before and after, the moves with their shares, and the clauses behind each kind of move."""
+    """One issuer's comparison: the levels before and after, the changes with their causes, and the responsible clauses."""
 
     issuer: str
     before: Mapping[str, int]
@@ -167,7 +167,7 @@ class IssuerDiff(NamedTuple):
 
 
 class Side(NamedTuple):
-    """One side of a comparison, in words: inventory, packs, and dates."""
+    """The description of one side of a comparison: inventory, packs and dates."""
 
     where: str
     packs: str
@@ -176,7 +176,7 @@ class Side(NamedTuple):
 
 
 class FleetDiff(NamedTuple):
-    """Two judgements of a fleet compared. `reports` are the `InventoryReport`s of the inventories that were read, one or two."""
+    """The result of a comparison. `reports` holds the `InventoryReport` of each inventory read, one or two."""
 
     before: Side
     after: Side
@@ -184,4 +184,4 @@ class FleetDiff(NamedTuple):
     reports: tuple[Any, ...]
     says: Mapping[str, str]
     changed: tuple[Changed, ...] | None = None
-    """What became of the answers, `None` where too many deployments differ."""
+    """The changes in the answers; `None` if there are too many configurations."""

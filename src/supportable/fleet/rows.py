@@ -1,17 +1,15 @@
-"""The normal form of a fleet: one row a deployment, as every engine reads it.
+"""The normal form of a fleet, which every engine reads: one row per deployment, with conversions in both directions.
 
-In: a row as plain values. Out: the deployment it stands for, and back. The columns are
+- `key`: the deployment's key, as text.
+- One column per deployment field, by its full name (`workload.release`). NULL means unknown and nothing else.
+- `FIELD|absent` (optional): true if the field is known to be absent; the value is then NULL.
+- One column per listing (`nodes`): a list of structs with `name`, the listing's fields by full name, and their `|absent` columns.
+- `LISTING|complete`: true if the list is known to be complete. A NULL list is entirely unknown.
+- One column per topic in the inventory (`uses.vm-snapshots`). Here NULL means "not used", unless the topic is in `|doubts`.
+- `|doubts` (optional): the space-separated fields whose values conflicted or were not recognised.
+  `nodes.os.release=WORD` marks an operating system that no pack covers.
 
-- `key`: the deployment's own key, a text;
-- one column a field of the whole deployment, by its full name (`workload.release`); NULL is UNKNOWN and nothing else;
-- `FIELD|absent`, true where the field is known not to be there (the value is NULL then); it may be missing when nothing is absent;
-- one column a listing (`nodes`): a list of structs with `name`, the fields of the listing by full name, and their `|absent` columns;
-- `LISTING|complete`, true where the list is known to be complete; a NULL list is a list of which nothing is known;
-- one column a topic that the inventory tells of (`uses.vm-snapshots`); here NULL is "not used", unless the topic is in doubt;
-- `|doubts`, which may be missing: the fields, with spaces between them, on which rows disagreed or said what nobody understood;
-  `nodes.os.release=WORD` stands for a system that no pack covers.
-
-Names, texts, versions and dates (ISO) are texts, integers 64-bit integers, Booleans Booleans.
+Names, texts, versions and ISO dates are strings; integers have 64 bits.
 """
 
 from __future__ import annotations
@@ -31,17 +29,17 @@ SYSTEM = "nodes.os.release"
 
 
 def absent_column(field: str) -> str:
-    """Return the column that says where a field is known not to be there."""
+    """Return the name of the column that marks a field as absent."""
     return f"{field}|absent"
 
 
 def complete_column(listing: str) -> str:
-    """Return the column that says where a listing is complete."""
+    """Return the name of the column that marks a listing as complete."""
     return f"{listing}|complete"
 
 
 def uncovered_mark(system: str) -> str:
-    """Return what stands among the doubts for an operating system that no pack covers."""
+    """Return the `|doubts` entry for an operating system that no pack covers."""
     return f"{SYSTEM}={system.replace(' ', '_')}"
 
 
@@ -54,24 +52,24 @@ def columns_read(packs: Iterable[Pack]) -> tuple[tuple[str, ...], tuple[str, ...
 
 
 def topics_among(columns: Iterable[str]) -> list[str]:
-    """Return the topics that columns of the normal form are about, sorted."""
+    """Return the sorted topics that these columns describe."""
     return sorted({column.partition("|")[0] for column in columns} & TOPICS.keys())
 
 
 def fields_bought(packs: Iterable[Pack]) -> set[str]:
-    """Return the fields that say whether an offer was bought, which answers read and verdicts do not."""
+    """Return the fields that record whether an offer was bought. Answers read them; verdicts do not."""
     return {name for pack in packs for one in pack.clauses if one.offer is not None for name in fields_in(one.offer.bought, pack.matrices)}
 
 
 def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
-    """Return the deployment that a row stands for; `source` is named as the source of each fact."""
+    """Convert a row to a deployment, with `source` as the source of each fact."""
     sources = (source,) if source is not None else ()
     listings = {}
     for name in LISTINGS:
         items, complete = row.get(name), row.get(complete_column(name)) is True
         if items is None and not complete:
             continue
-        # Two items of one name are two items: a row says how many there are.
+        # Items with the same name stay separate, because the row determines how many there are.
         made = tuple(_item(item, number, sources) for number, item in enumerate(items or ()))
         listings[name] = Listing(items=made, complete=True, reason="", sources=sources) if complete else Listing(made)
     facts = _facts(row, sources, of_item=False)
@@ -79,7 +77,7 @@ def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> D
 
 
 def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
-    """Return the deployment of a row for an answer: a field that is in doubt is one on which sources disagree."""
+    """Convert a row to a deployment for an answer, treating each field in `|doubts` as a conflict between sources."""
     deployment = deployment_of_row(row, source)
     doubts: dict[str | None, dict[str, Fact]] = {}
     for name in sorted({name for name in (row.get(DOUBTS) or "").split() if name in FIELDS}):
@@ -100,7 +98,7 @@ def _item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> 
 
 @lru_cache(maxsize=64)
 def _among(columns: tuple[str, ...], *, of_item: bool) -> list[tuple[str, str]]:
-    """Return the fields that these columns are about, in the order of the catalogue, each with the column of its absence."""
+    """Return the fields that these columns describe, in catalogue order, each with its `|absent` column."""
     there = {name.partition("|")[0] for name in columns}
     return [(name, absent_column(name)) for name in in_order(there) if name in FIELDS and (FIELDS[name].listing is not None) == of_item]
 
@@ -117,7 +115,7 @@ def _facts(row: Mapping[str, Any], sources: tuple[Source, ...], *, of_item: bool
 
 
 def row_of(deployment: Deployment) -> dict[str, Any]:
-    """Return the row that stands for a deployment: only the columns it has something to say about.
+    """Convert a deployment to a row that has only the columns with data.
 
     >>> row_of(deployment_of("a", {"cluster.service": Known("mscs"), "cluster.name": Absent()}))
     {'key': 'a', 'cluster.service': 'mscs', 'cluster.name|absent': True}

@@ -1,8 +1,7 @@
-"""The packs of one issuer at several moments -> one pack that holds every clause of every moment once.
+"""Merge one issuer's packs at several moments (dates or revisions) into a single pack.
 
-In: for each moment, the packs as `select` narrows them to its dates (or the packs of two revisions). Out: `Joined`. A clause that is the
-same at two moments is there once, one that changed is there in each form: so a fleet is judged once, and the level at each moment
-is read from the outcomes of the clauses that are in force then. Only requirements are kept; nothing else moves a level.
+An unchanged clause appears once, and a changed clause once per version. A fleet can then be evaluated once, and the level at each moment
+derived from the clauses in effect. Only requirements are kept, because nothing else affects a level.
 """
 
 from __future__ import annotations
@@ -14,11 +13,11 @@ from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, M
 from supportable.policy.clauses import Clause, Level, Pack, Tier, matrices_read
 
 LEVELS = tuple(Tier(id=level.word, label=level.word, level=level, why="") for level in sorted(Level, reverse=True))
-"""The tiers of a joined pack: packs of one issuer may have different grades, and levels are what they have in common."""
+"""The tiers of a merged pack. An issuer's packs may use different tiers, so the common levels are used."""
 
 
 class Joined(NamedTuple):
-    """`clauses` are the ids that the clauses of `pack` have in their own packs; `moments` the places of those in force at each moment."""
+    """A merged pack. `clauses` holds the original clause ids, and `moments` the indices of the clauses in effect at each moment."""
 
     pack: Pack
     clauses: tuple[str, ...]
@@ -32,7 +31,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> Joined:
     clauses: list[Clause] = []
     own: list[str] = []
     places: list[tuple[int, ...]] = []
-    # Most moments have the very same clauses. Those that ask no table need no second look.
+    # Most moments share the same clause objects. Those that use no matrix need no second comparison.
     settled: dict[tuple[str, int, int], int] = {}
     for packs in moments:
         here = []
@@ -65,13 +64,13 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> Joined:
 
 
 def _named(matrix: Matrix, matrices: dict[Matrix, str]) -> str:
-    """Return the name of a table among all: two forms of one table are two tables."""
-    # Rows that have ended in a closed list are only shown; tables that differ in them alone judge alike.
+    """Return a unique name for a matrix; different versions of one matrix get different names."""
+    # Expired rows of a closed list are only for display, so matrices that differ only in them are equivalent.
     return matrices.setdefault(matrix._replace(ended=()), f"{len(matrices)}:{matrix.id}")
 
 
 def _asking(condition: Condition, names: Mapping[str, str]) -> Condition:
-    """Return the condition with the tables it asks named anew."""
+    """Return the condition with its matrices renamed."""
     match condition:
         case InMatrix(name):
             return InMatrix(names[name])

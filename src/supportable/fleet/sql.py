@@ -1,13 +1,12 @@
-"""A pack -> one SQL query that judges every row of a fleet, in the dialect of DuckDB or of Spark.
+"""Compile a pack into one SQL query, for DuckDB or Spark, that evaluates every row of a normalised fleet.
 
-In: a pack that type-checks, and a relation in the normal form of `fleet/rows.py`. Out: the text of a query; its rows carry
-what `compile.Outcomes` carries. It is checked against both evaluators and imports neither.
+The result rows carry the same data as `compile.Outcomes`. The module is tested against both evaluators and imports neither.
 
-A truth is a number 0, 1 or 2 and never NULL: `least` and `greatest` of DuckDB pass over NULL, so a NULL for UNKNOWN would be
-a wrong answer without a word. NULL is dealt with in one place, where a value becomes the code of its class.
+A truth value is 0, 1 or 2 and never NULL: DuckDB's `least` and `greatest` ignore NULL, so using it for UNKNOWN would silently give wrong
+results. NULL is handled in one place, where a value becomes its class code.
 
-The query is a nest of stages. Each stage adds columns that later ones read: codes of values, conditions that several
-clauses share, outcomes of a bounded number of clauses at a time. What no later stage reads is not carried along.
+The query consists of nested stages. Each adds columns that later stages read: value codes, conditions shared by several clauses, and the
+outcomes of a bounded number of clauses. Columns that no later stage reads are dropped.
 """
 
 from __future__ import annotations
@@ -30,12 +29,11 @@ CODES_IN_WORD = 21
 
 _CLAUSES_AT_ONCE = 10 * CODES_IN_WORD
 _HARMLESS = 4
-# The outcome of a clause by the truth of `applies` (rows) and of `requires` (columns); without `requires` the last table.
+# A clause's outcome by the truth of `applies` (rows) and `requires` (columns); `_APPLIES_ALONE` if it has no `requires`.
 _OUTCOMES = ((3, 3, 3), (1, 1, 4), (0, 1, 2))
 _APPLIES_ALONE = (3, 1, 2)
 _MARKS = ((3, 3, 3), (1, 1, 4), (0, 5, 2))
-"""The same, with a number of its own for "unknown, and surely applies"; each bit of it means something
-(`engines/duckdb_masks.py`)."""
+"""Like `_OUTCOMES`, with a separate code for "applies, but unknown". `engines/duckdb_masks.py` relies on the individual bits."""
 
 
 class Columns(NamedTuple):
@@ -66,10 +64,10 @@ def outcomes_of(words: Sequence[int], number: int) -> list[int]:
 
 
 def pack_query(pack: Pack, dialect: Dialect, source: str, columns: Columns | None = None) -> str:
-    """Return the query that judges each row of `source` by the pack.
+    """Return the query that evaluates the pack for each row of `source`.
 
-    `source` is SQL that stands behind FROM; whoever gives it has quoted the names in it. The columns are `key`; `applies`,
-    whether a requirement surely applies; `best`, `worst` and `worst_literal`, ranks of tiers; `outcomes`, see `outcomes_of`.
+    `source` is the SQL that follows FROM; the caller must quote its names. The result has `key`, `applies` (whether a requirement
+    definitely applies), the tier ranks `best`, `worst` and `worst_literal`, and `outcomes` (see `outcomes_of`).
     """
     clauses, conditions = _shared_conditions(pack, dialect, columns)
     stages = _Stages(conditions)
@@ -88,9 +86,9 @@ def pack_query(pack: Pack, dialect: Dialect, source: str, columns: Columns | Non
 
 
 def masks_query(pack: Pack, dialect: Dialect, source: str, columns: Columns | None = None) -> str:
-    """Return the query that marks each clause for each row of `source`, one 64-bit column for every 21 clauses: `word_0`, `word_1`, ...
+    """Return the query that marks each clause for each row, in one 64-bit column per 21 clauses: `word_0`, `word_1`, ...
 
-    A mark is an outcome, or 5 for "unknown, and surely applies": enough to tell all masks of a row.
+    A mark is an outcome, or 5 for "applies, but unknown", which is enough to derive all masks of a row.
     """
     clauses, conditions = _shared_conditions(pack, dialect, columns)
     stages = _Stages(conditions)
@@ -181,7 +179,7 @@ def _results(conditions: Conditions, folded: dict[str, list[str]], words: list[s
         ("applies", lambda: f"({_greatest(conditions, folded.get('applies', []))} = 2)"),
         ("best", partial(rank, "{low} = 0")),
         ("worst", partial(rank, "{low} <= 1")),
-        # Of the codes only "unknown but harmless" is greater than "not applicable", so the greatest shows it.
+        # Only "unknown but harmless" has a greater code than "not applicable", so the maximum reveals it.
         ("worst_literal", partial(rank, f"{{low}} <= 1 OR {{high}} = {_HARMLESS}")),
         ("outcomes", lambda: conditions.dialect.list_of([conditions.read(one) for one in words])),
     ]

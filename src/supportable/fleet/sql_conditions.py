@@ -1,7 +1,6 @@
-"""Conditions -> SQL expressions over the columns of a fleet, and the columns that they share.
+"""Translate conditions into SQL expressions over the columns of a fleet.
 
-In: all conditions of a query, so that what several of them ask is worked out once. Out: `Conditions`: `stages`, the columns to
-make first, and `truth`, the expression of one condition over them. Its truths are 0, 1 and 2, never NULL.
+All conditions of a query are translated together, so that shared parts are computed once. Truth values are 0, 1 and 2, never NULL.
 """
 
 from __future__ import annotations
@@ -57,7 +56,7 @@ class HasColumns(Protocol):
 
 
 class _Place(NamedTuple):
-    """Where the code of a field of an item stands in the item's words: which word, from which bit, how many bits."""
+    """The location of an item field's code in the item's words: the word, the first bit and the number of bits."""
 
     word: int
     first: int
@@ -90,7 +89,7 @@ def table_of_two(dialect: Dialect, table: tuple[tuple[int, ...], ...], row: str,
 
 
 class Conditions:
-    """The expressions of some conditions. `read` remembers what is read, `traced` hands it over."""
+    """The SQL expressions of a set of conditions. `read` records each column that is used, and `traced` returns the record."""
 
     def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], dialect: Dialect, columns: HasColumns) -> None:
         self.dialect = dialect
@@ -138,7 +137,7 @@ class Conditions:
         later: list[dict[str, Column]] = [{self.named[one]: partial(self._write, one, None) for one in level} for level in self.levels]
         return [first, second, *later]
 
-    # What is told apart
+    # Layout and planning
 
     def _places(self) -> dict[str, _Place]:
         found: dict[str, _Place] = {}
@@ -156,7 +155,7 @@ class Conditions:
         return found
 
     def _plan(self, roots: list[Condition]) -> None:
-        """Choose the conditions that get a column: those asked more than once, those that a list captures, those too deep."""
+        """Choose the conditions that get their own column: those used more than once, captured by a list, or nested too deeply."""
         times: Counter[Condition] = Counter(roots)
         captured: set[Condition] = set()
         distinct = _distinct(roots)
@@ -182,7 +181,7 @@ class Conditions:
             order[condition] = level, depth
 
     def _is_whole(self, condition: Condition) -> bool:
-        """Whether it is about the whole deployment wherever it stands."""
+        """Whether a condition concerns the whole deployment, wherever it appears."""
         match condition:
             case Is(field) | Order(field) | Present(field):
                 return FIELDS[field].listing is None
@@ -200,7 +199,7 @@ class Conditions:
             return [condition]
         return [one for part in _parts(condition) for one in self._whole_parts(part)]
 
-    # Values to codes of classes
+    # Class codes of values
 
     def _version(self, field: str) -> str:
         return self.dialect.version(self.read(field))
@@ -223,7 +222,7 @@ class Conditions:
         tests: list[tuple[str, int]] = []
         bounds: list[tuple[str, int]] = []
         if value is not None:
-            # One test a value: DuckDB makes a join of each longer IN list.
+            # One test per value, because DuckDB turns longer IN lists into joins.
             tests = [(f"{value} = {self._literal(one)}", number) for one, number in classes.named.items()]
             bounds = [(f"{order} {'<=' if equal else '<'} {self._literal(bound)}", number) for bound, equal, number in classes.below]
         rest = [(f"{order} IS NOT NULL", classes.other)] if bounds and value != order else []
@@ -251,7 +250,7 @@ class Conditions:
         return self.dialect.each(self.read(listing), "item", body)
 
     def _code(self, field: str, listing: str | None) -> str:
-        """Return the class code of a field; below a listing, of the item in question."""
+        """Return the class code of a field; inside a listing, that of the current item."""
         own = FIELDS[field].listing
         if own is None:
             return self.read(self.codes[field])
@@ -320,13 +319,13 @@ class Conditions:
             holds = f"{self.read(f'n{number}')} % 2 = {PARITIES.index(operator)}"
             return f"CASE WHEN {self.read(f'w{number}')} THEN CASE WHEN {holds} THEN 2 ELSE 0 END ELSE 1 END"
         now = f"{self.read(f'n{number}')} {_SIGNS[operator]} {bound}"
-        # More items can only appear: a lower bound that is reached stays reached, an upper one that is passed stays passed.
+        # An incomplete list can only grow, so a lower bound that is met stays met, and an exceeded upper bound stays exceeded.
         if operator in ("at_least", "above"):
             return f"CASE WHEN {now} THEN 2 WHEN {self.read(f'w{number}')} THEN 0 ELSE 1 END"
         return f"CASE WHEN NOT ({now}) THEN 0 WHEN {self.read(f'w{number}')} THEN 2 ELSE 1 END"
 
     def _same(self, field: str) -> str:
-        """Return whether all items have one value: the texts that stand for their values are compared, least with greatest."""
+        """Return whether all items have the same value, by comparing the least and greatest of their text representations."""
         listing = FIELDS[field].listing or ""
         members = self.columns.items.get(listing, frozenset())
         size, complete = self.read(f"n{self.listings[listing]}"), self.read(f"w{self.listings[listing]}")
@@ -380,11 +379,11 @@ def _cases(tests: list[tuple[str, int]], otherwise: str) -> str:
 
 
 def _halved(bounds: list[tuple[str, int]], otherwise: str) -> str:
-    """Return the number of the first bound that is above the value; many bounds are halved, so that a row meets few of them."""
+    """Return the index of the first bound above the value, using binary search if there are many bounds."""
     if len(bounds) <= _CHAIN_MAX:
         return _cases(bounds, otherwise)
     middle = len(bounds) // 2
-    # What is not below the bound in the middle, NULL too, goes on with the bounds behind it.
+    # Values that are not below the middle bound, including NULL, continue with the upper half.
     below = _halved(bounds[:middle], str(bounds[middle][1]))
     return f"CASE WHEN {bounds[middle][0]} THEN {below} ELSE {_halved(bounds[middle + 1 :], otherwise)} END"
 

@@ -1,7 +1,7 @@
-"""How two engines write the same expression: DuckDB and Spark SQL.
+"""The differences between DuckDB and Spark SQL.
 
-In: texts of expressions, and values. Out: texts of expressions. `text` and `identifier` are the only two ways in which a
-word of a pack or of a user enters a query; everything else is a number made here or a word of this file.
+Text from a pack or a user enters a query only through `text` and `identifier`. Everything else is a generated number or a literal in this
+file.
 """
 
 from __future__ import annotations
@@ -11,19 +11,19 @@ from typing import NamedTuple
 
 from supportable.facts.versions import VersionKey
 
-# Letters that no engine reads as anything else. `$` is not one of them: Spark replaces `${...}` inside of literals.
+# Characters that no engine treats specially. `$` is excluded because Spark expands `${...}` inside literals.
 _PLAIN = re.compile(r"[A-Za-z0-9 ._:/+|-]*")
 _INTEGER_BITS, _SHIFT_BITS = 32, 62
 _RUNS_MAX = 8
 
 
 class Dialect(NamedTuple):
-    """The SQL of one engine; `DUCKDB` and `SPARK` are all there are."""
+    """The SQL dialect of one engine: `DUCKDB` or `SPARK`."""
 
     name: str
 
     def text(self, value: str) -> str:
-        """Return the literal of a text; whatever is not plain travels as hexadecimal digits, so nothing can break out.
+        """Return a string literal. Anything but plain characters is hex-encoded, which prevents injection.
 
         >>> DUCKDB.text("mscs"), DUCKDB.text("it's"), SPARK.text("it's")
         ("'mscs'", "decode(unhex('69742773'))", "CAST(unhex('69742773') AS STRING)")
@@ -47,7 +47,7 @@ class Dialect(NamedTuple):
         return f"len({items})" if self.name == "duckdb" else f"size({items})"
 
     def each(self, items: str, variable: str, body: str) -> str:
-        """Return the list of `body` for each item, which is called `variable` there."""
+        """Return the list of `body` evaluated for each item, bound to `variable`."""
         if self.name == "duckdb":
             return f"list_transform({items}, lambda {variable}: {body})"
         return f"transform({items}, {variable} -> {body})"
@@ -71,13 +71,13 @@ class Dialect(NamedTuple):
         return "named_struct(" + ", ".join(f"'{name}', {value}" for name, value in members.items()) + ")"
 
     def let(self, variable: str, value: str, body: str) -> str:
-        """Return `body`, in which `variable` stands for `value`; SQL has no other way to name a value below a list."""
+        """Return `body` with `variable` bound to `value`; SQL has no other way to name a value inside a list expression."""
         if self.name == "duckdb":
             return f"list_extract({self.each(f'[{value}]', variable, body)}, 1)"
         return f"element_at({self.each(f'array({value})', variable, body)}, 1)"
 
     def lookup(self, table: tuple[int, ...], index: str) -> str:
-        """Return the entry of a table of small numbers; `index` is a whole number from 0 that is inside of it and never NULL."""
+        """Return an entry of a table of small numbers. `index` counts from 0, and must be in range and not NULL."""
         if len(set(table)) == 1:
             return str(table[0])
         if index.isdigit():
@@ -92,11 +92,11 @@ class Dialect(NamedTuple):
         place = index if bits == 1 else f"({index}) * {bits}"
         if bits * len(table) < _INTEGER_BITS:
             return self.shifted(whole, place, (1 << bits) - 1)
-        # The type decides, not the value: shifting a 32-bit integer by 32 gives it back on Spark.
+        # The type matters, not the value: on Spark, shifting a 32-bit integer by 32 leaves it unchanged.
         return f"CAST({self.shifted(f'CAST({whole} AS BIGINT)', place, (1 << bits) - 1)} AS INTEGER)"
 
     def pick(self, table: tuple[int, ...], index: str) -> str:
-        """Return the entry of a table; of a long one with few runs of equal entries by comparing the index with their ends."""
+        """Return an entry of a table. A long table with few runs of equal entries becomes comparisons with the ends of the runs."""
         starts = [place for place in range(1, len(table)) if table[place] != table[place - 1]]
         if index.isdigit() or max(table).bit_length() * len(table) <= _SHIFT_BITS or len(starts) > _RUNS_MAX:
             return self.lookup(table, index)

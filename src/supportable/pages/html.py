@@ -1,8 +1,7 @@
-"""A template and values -> one HTML page that stands alone: no script, no address it fetches from, readable on a phone and on paper.
+"""Render a template as a self-contained HTML page: no scripts, no external resources, readable on a phone and on paper.
 
-In: a template, by its path below `supportable`, and what it shows. Out: the page. Jinja2 escapes every value; the page's own
-Content-Security-Policy allows nothing but the one style sheet inside it, named by its hash, so that even a value that slipped through
-could not run or load anything.
+Jinja2 escapes every value. The page's Content Security Policy allows only its own style sheet, identified by hash, so even an unescaped
+value could not run or load anything.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ if TYPE_CHECKING:
 
 
 def page(template: str, filters: Mapping[str, Callable[..., Any]] | None = None, /, **values: object) -> str:
-    """Return the page that a template makes of these values; `filters` are those that only this template needs."""
+    """Render a template, given by its path below `supportable`. `filters` adds filters that only this template needs."""
     from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
     environment = Environment(
@@ -40,7 +39,7 @@ def page(template: str, filters: Mapping[str, Callable[..., Any]] | None = None,
 
 @cache
 def _compiled() -> BytecodeCache:
-    """Return what keeps templates compiled between pages; the filters of a page belong to it alone, so its environment does, too."""
+    """Return the shared cache of compiled templates. Environments cannot be shared, because each page has its own filters."""
     from jinja2 import BytecodeCache
     from jinja2.bccache import Bucket
 
@@ -58,7 +57,7 @@ def _compiled() -> BytecodeCache:
 
 
 def shown_safely(value: object) -> object:
-    """Escape control characters of whatever is shown as text, a place with a file name too; not in what a template has made itself."""
+    """Escape control characters in any value shown as text, including file locations, but not in a template's own markup."""
     if hasattr(value, "__html__") or value is None or isinstance(value, int | float):
         return value
     return printable(str(value))
@@ -70,7 +69,7 @@ def csp_hash(style: str) -> str:
 
 
 def sentence(text: str) -> str:
-    """Return `text` with a capital at its beginning.
+    """Capitalise the first letter of `text`.
 
     >>> sentence("undecided")
     'Undecided'

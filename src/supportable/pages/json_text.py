@@ -1,4 +1,4 @@
-"""Plain values -> indented JSON. With `indent`, `json.dumps` of Python 3.11 takes half the time of a large report."""
+"""Write indented JSON quickly. In Python 3.11, `json.dumps` with `indent` takes half the run time of a large report."""
 
 from __future__ import annotations
 

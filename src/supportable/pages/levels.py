@@ -1,4 +1,4 @@
-"""Deployments counted by level: the levels in their order, their words, and the largest groups."""
+"""Deployment counts by support level: their order, their labels and the largest groups."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from typing import NamedTuple
 from supportable.pages.numbers import number
 
 LEVELS = ("full", "limited", "unsupported", "undecided", "silent")
-"""What a deployment is counted as; silent: no document says anything about it."""
+"""The categories in which a deployment is counted; `silent` means that no policy covers it."""
 
 
 class Group(NamedTuple):
-    """Deployments that have one value in common (`None` where it is not known), by level."""
+    """Counts by level for the deployments that share a value (`None` if unknown)."""
 
     value: str | None
     levels: Mapping[str, int]
@@ -26,16 +26,16 @@ GROUPS_SHOWN = 20
 
 
 LEVEL_WORDS = {"silent": "not covered", "not there": "not listed"}
-"""Levels that a reader would not understand as they are called."""
+"""Labels for the levels whose JSON names would not be clear to a reader."""
 
 
 def level_words(level: str) -> str:
-    """Return what a level is called in a report."""
+    """Return the label of a level in a report."""
     return LEVEL_WORDS.get(level, level)
 
 
 def by_level(levels: Mapping[str, int]) -> tuple[tuple[str, int], ...]:
-    """Return the levels that are counted, in the order of the scale, and behind them what is counted under other names.
+    """Return the non-zero counts in the order of the scale, followed by any other categories.
 
     >>> by_level({"limited": 1, "full": 2, "not there": 3})
     (('full', 2), ('limited', 1), ('not there', 3))
@@ -45,7 +45,7 @@ def by_level(levels: Mapping[str, int]) -> tuple[tuple[str, int], ...]:
 
 
 def levels_in_words(levels: Mapping[str, int]) -> str:
-    """Return how many deployments are counted as what.
+    """Describe counts by level in one line.
 
     >>> levels_in_words({"full": 1200, "silent": 1})
     '1 200 full, 1 not covered'
@@ -54,7 +54,7 @@ def levels_in_words(levels: Mapping[str, int]) -> str:
 
 
 def added_up(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
-    """Return the sums of levels."""
+    """Sum several sets of counts by level."""
     found: dict[str, int] = {}
     for levels in counted:
         for level, count in levels.items():
@@ -63,7 +63,7 @@ def added_up(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
 
 
 class Cut(NamedTuple):
-    """The largest groups, and how many others there are, with their levels added up."""
+    """The largest groups, the number of other groups, and the others' combined counts."""
 
     shown: tuple[Group, ...]
     others: int
@@ -76,6 +76,6 @@ class Cut(NamedTuple):
 
 
 def largest(groups: Sequence[Group], at_most: int = GROUPS_SHOWN) -> Cut:
-    """Return the largest groups, which stand first, and the others in sum."""
+    """Keep the first `at_most` groups, which must be sorted largest first, and sum the rest."""
     others = groups[at_most:]
     return Cut(tuple(groups[:at_most]), len(others), added_up(one.levels for one in others))

@@ -1,7 +1,7 @@
-"""Texts -> labels of Mermaid flowcharts that show exactly them.
+"""Turn any text into a quoted Mermaid label that displays it literally.
 
-In: any text. Out: a label in double quotes. What one would get wrong: Mermaid reads directives, links, Markdown and HTML in labels, so
-everything but letters, digits, spaces and a few marks is written as a character entity (`#34;`), which no grammar of Mermaid sees.
+Mermaid interprets directives, links, Markdown and HTML in labels. Everything except letters, digits, spaces and a few punctuation marks is
+therefore written as a character entity (`#34;`).
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ COLOURS = {
 
 
 def label(lines: Iterable[str]) -> str:
-    """Return lines as one label; a line that is very long is cut, and says so.
+    """Join lines into one label, truncating very long lines with an ellipsis.
 
     >>> label(['a "b"', "100%"])
     '"a #34;b#34;<br/>#8203;100#37;"'
@@ -33,7 +33,7 @@ def label(lines: Iterable[str]) -> str:
 
 
 def _line(text: str) -> str:
-    """Return a line without anything that means something to Mermaid or Markdown, and not begun as a list."""
+    """Escape everything that Mermaid or Markdown would interpret, including a leading list marker."""
     shown = printable(text) if len(text) <= _LONGEST else printable(text[:_LONGEST]) + " ..."
     safe = _SAFE.sub(lambda one: f"#{ord(one.group())};", shown.replace(";", "\0")).replace("#0;", "#59;")
     return safe if safe[:1].isalpha() or safe[:1] == "#" else f"#8203;{safe}"

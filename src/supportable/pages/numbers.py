@@ -1,4 +1,4 @@
-"""How numbers, shares and sums are written; parts that are rounded together add up."""
+"""Format counts, percentages and shares."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from fractions import Fraction
 
 
 def number(count: int) -> str:
-    """Return a number with thin groups of three.
+    """Format a number with spaces between groups of three digits.
 
     >>> number(1234567)
     '1 234 567'
@@ -34,7 +34,7 @@ def many(count: int, noun: str = "deployment") -> str:
 
 
 def tenths(parts: Sequence[Fraction]) -> tuple[str, ...]:
-    """Return parts as texts with one decimal where they are no whole numbers; what is shown adds up to the rounded sum of the parts.
+    """Format fractions with one decimal, and whole numbers without, so that the results add up to the rounded sum.
 
     >>> tenths((Fraction(1, 3), Fraction(1, 3), Fraction(1, 3)))
     ('0.4', '0.3', '0.3')

@@ -1,4 +1,4 @@
-"""Numbers and days -> where the parts of a picture stand: stacked bars, and the axis of time."""
+"""Lay out stacked bars and time axes."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 
 class Part(NamedTuple):
-    """One part of a bar: what it stands for, where it begins and how wide it is."""
+    """One segment of a bar: its name, start and width."""
 
     name: str
     start: str
@@ -17,7 +17,7 @@ class Part(NamedTuple):
 
 
 def percent(part: Fraction | int, whole: Fraction | int) -> int:
-    """Return a part in thousandths of one per cent, between none and all.
+    """Return a share in thousandths of a per cent, clamped to the range from 0 to 100 per cent.
 
     >>> percent(1, 3), percent(5, 0)
     (33333, 0)
@@ -26,7 +26,7 @@ def percent(part: Fraction | int, whole: Fraction | int) -> int:
 
 
 def written(thousandths: int) -> str:
-    """Return thousandths of one per cent as an attribute of a picture.
+    """Format thousandths of a per cent as an SVG attribute value.
 
     >>> written(33333), written(100000)
     ('33.333%', '100.000%')
@@ -35,7 +35,7 @@ def written(thousandths: int) -> str:
 
 
 def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> tuple[Part, ...]:
-    """Return the parts of one stacked bar; parts that are none, or less, are left out."""
+    """Return the segments of a stacked bar, omitting those that are zero or negative."""
     found: list[Part] = []
     before, edge = Fraction(0), 0
     for name, count in parts:
@@ -48,7 +48,7 @@ def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> t
 
 
 class Label(NamedTuple):
-    """A word beside, below or in a picture; `rare` is how seldom it may be shown: 0 always, 1 only where there is room."""
+    """A chart label. `rare` controls its visibility: 0 always, 1 only on wide screens, 2 never."""
 
     text: str
     at: str
@@ -57,7 +57,7 @@ class Label(NamedTuple):
 
 
 def axis(first: str, until: str) -> tuple[Label, ...]:
-    """Return the labels of the axis between two days."""
+    """Return the labels of the time axis between two dates."""
     start, end = date.fromisoformat(first), date.fromisoformat(until)
     return _days(start, end, max(1, (end - start).days))
 
@@ -72,7 +72,7 @@ AXIS_MOST = 9
 
 
 def _days(start: date, end: date, span: int) -> tuple[Label, ...]:
-    """Return the days of the axis: days, months or years, whichever gives at most `AXIS_MOST`."""
+    """Return labels for days, months or years, using the smallest step that fits `AXIS_MOST`."""
     found: list[date] = []
     if span < _DAYS[-1] * AXIS_MOST:
         step = next(step for step in _DAYS if span // step < AXIS_MOST)
@@ -88,7 +88,7 @@ def _days(start: date, end: date, span: int) -> tuple[Label, ...]:
 
 
 def _labelled(days: Sequence[date], texts: Sequence[str], start: date, span: int, narrow: int, wide: int) -> tuple[Label, ...]:
-    """Return labels, of which those that stand too near to the one before are shown only where there is room, or not at all."""
+    """Return labels, hiding those that are too close to the previous one on narrow screens or on all screens."""
     found = []
     last, last_narrow = -100_000, -100_000
     for day, text in zip(days, texts, strict=True):

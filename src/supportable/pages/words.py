@@ -1,4 +1,4 @@
-"""Texts for a reader: without control characters, with numbers and their nouns, in lines of a width."""
+"""Text helpers for reports: escaping, pluralising and wrapping."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 
 def printable(text: str) -> str:
-    """Return `text` with control characters escaped: evidence must not steer a terminal.
+    """Escape control characters, so that evidence cannot control a terminal.
 
     >>> printable("a\\x1b[31m")
     'a\\\\x1b[31m'
@@ -19,7 +19,7 @@ def printable(text: str) -> str:
 
 
 class Piece(NamedTuple):
-    """A part of a text: prose, or what stands between two backticks."""
+    """A part of a text: prose, or code between backticks."""
 
     text: str
     code: bool
@@ -49,12 +49,12 @@ def counted(count: int, noun: str) -> str:
     return f"{count} {plural}"
 
 
-# The space between two groups of a number: no line ends there.
+# Matches the space between digit groups, where a line must not break.
 _GROUPED = re.compile(r"(?<=\d) (?=\d{3}(?!\w))")
 
 
 def filled(text: str, width: int, first: int = 0, rest: int = 0) -> list[str]:
-    """Return the lines of a text, the first and the others so many columns in; long words stay whole, so that a key can be copied."""
+    """Wrap a text, indenting the first line by `first` and the others by `rest`. Long words stay whole so that keys can be copied."""
     held = _GROUPED.sub("\0", text)
     lines = wrap(held, width, initial_indent=" " * first, subsequent_indent=" " * rest, break_long_words=False, break_on_hyphens=False)
     return [line.replace("\0", " ") for line in lines]

@@ -1,8 +1,8 @@
-"""Engines that judge a whole fleet; each module needs libraries of an extra and is imported only when it is used."""
+"""Engines that evaluate a whole fleet. Each module needs optional libraries and is imported only when used."""
 
 from supportable.errors import UsageError
 
 
 def not_installed(what: str, extra: str) -> UsageError:
-    """Return the error for an engine whose libraries are not there."""
+    """Return the error for an engine whose libraries are not installed."""
     return UsageError(f"{what} is not installed", None, f"`pip install 'supportable[{extra}]'`")

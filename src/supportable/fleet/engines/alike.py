@@ -1,8 +1,4 @@
-"""Rows of columns -> numbers that are equal where the rows are, and one row for each number.
-
-In: Arrow columns of one length. Out: numpy codes, counted from 0, and the place of the first row that has each. What one would get wrong:
-Python sees each different row once, however many rows a fleet has.
-"""
+"""Find the distinct rows of Arrow columns, so that Python handles each only once, however large the fleet is."""
 
 from __future__ import annotations
 
@@ -13,14 +9,14 @@ _ROOM = 1 << 62
 
 
 class RowCodes(NamedTuple):
-    """`codes` of rows; `firsts` are the places of the first rows that have each code."""
+    """The code of each row, counted from 0, and the index of the first row with each code."""
 
     codes: Any
     firsts: Any
 
 
 def alike(columns: Sequence[Any], rows: int) -> RowCodes:
-    """Return which rows are equal in all of these columns; a NULL equals a NULL."""
+    """Give equal codes to rows that are equal in all these columns; NULL equals NULL."""
     import numpy
 
     codes, size = numpy.zeros(rows, numpy.int64), 1

@@ -1,7 +1,7 @@
-"""The rows of a fleet -> the answer for each, by the same code as `check`.
+"""Answer each row of a fleet with the same code as `check`.
 
-In: batches in the normal form, and packs. Out: `FleetAnswers` and a table, or nothing where more rows differ than were to be answered: rows
-with the same facts are answered once, but an answer costs as much as hundreds of rows of the tables.
+An answer costs as much as hundreds of table lookups, so rows with the same facts are answered once, and none is answered if there are too
+many distinct configurations.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from supportable.policy.compile import Compiled, listings_of
 from supportable.policy.relevance import heads_of
 
 LISTED_MAX = 5_000
-"""Of a fleet up to this size the summary names each deployment."""
+"""The summary lists each deployment for fleets up to this size."""
 _ROWS_AT_ONCE = 4096
 _NODES = "nodes"
 _LABEL = "|label"
@@ -44,10 +44,10 @@ def answer_schema() -> Any:
 
 
 class Answering:
-    """Takes the batches of a fleet, and answers once for all rows with the same facts."""
+    """Collects the batches of a fleet, and computes one answer for all rows with the same facts."""
 
     def __init__(self, packs: Sequence[Compiled], as_of: str, *, keys_max: int = LISTED_MAX, different_max: int = DIFFERENT_MAX) -> None:
-        """Every key is kept while they are at most `keys_max`; nothing is answered where more than `different_max` rows differ."""
+        """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations."""
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
         self._marking: Marking | None = None
         self._heads = heads_of([one.pack for one in packs])
@@ -68,9 +68,9 @@ class Answering:
         self._taken = 0
 
     def take(self, batch: Any) -> Any:
-        """Sort the rows of a batch, as they were read, by what is known of them; return the place of each in `answers()`.
+        """Group the rows of a batch, without derived facts, and return each row's index in `answers()`.
 
-        Nothing is returned once too many differ.
+        Return `None` once there are too many distinct configurations.
         """
         import numpy
         import pyarrow
@@ -101,7 +101,7 @@ class Answering:
 
     def _answer(self, deployment: Deployment) -> Answer:
         deployment = derive(deployment)
-        # As in `check`, packs of which no clause can apply stay closed.
+        # As in `check`, packs in which no clause can apply are not loaded.
         outcomes = bytes(self._heads.questions.run(deployment.values, listings := listings_of(deployment)).outcomes)
         if outcomes not in self._opened:
             silent = zip(self._packs, self._closed, self._heads.silent(deployment.values, listings), strict=True)
@@ -111,7 +111,7 @@ class Answering:
         return brief_answer(deployment, self._opened[outcomes], as_of=self._as_of, memory=self._memory)
 
     def answers(self, on_progress: Callable[[str], None] = lambda _: None) -> list[Answer]:
-        """Return the answer of each kind; many say the same, which is kept once."""
+        """Return the answer for each configuration. Equal parts of answers share one object, to save memory."""
         once: dict[Any, Any] = {}
         while self._examples:
             batch = _without_names(self._examples.pop(0))
@@ -128,7 +128,7 @@ class Answering:
         return list(zip(self.answers(), self._alike, strict=True))
 
     def example(self, kind: int) -> Deployment:
-        """Return a deployment that has the answer at this place."""
+        """Return a deployment that has the answer at this index."""
         for batch in self._answered:
             if kind < batch.num_rows:
                 return doubted_deployment(batch.slice(kind, 1).to_pylist()[0])
@@ -136,7 +136,7 @@ class Answering:
         raise IndexError(kind)
 
     def rows(self) -> Iterator[Any]:
-        """Yield tables with a row for each deployment, in the order of the keys: its answer in the columns of `ANSWER_ROWS`."""
+        """Yield tables with the columns of `ANSWER_ROWS` and one row per deployment, sorted by key."""
         import pyarrow
 
         if not self._each:
@@ -158,7 +158,7 @@ class Answering:
         return {key: answer for key, _, answer in self._listed()}
 
     def found(self, on_progress: Callable[[str], None] = lambda _: None) -> FleetAnswers | None:
-        """Return what the answers come to."""
+        """Return the aggregated answers, or `None` if there are none."""
         if not self._alike:
             return None
         life_cycles = {clause.id for one in self._packs if one.pack.life_cycle for clause in one.pack.clauses}
@@ -174,7 +174,7 @@ class Answering:
 
 
 def _without_names(batch: Any) -> Any:
-    """Return rows without the columns that say nothing, and without names of nodes, so that one finding reads the same in two clusters."""
+    """Drop empty columns and node names, so that the same finding has the same text in different clusters."""
     import pyarrow
 
     columns = {name: column for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)}

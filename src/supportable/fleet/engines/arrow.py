@@ -1,7 +1,7 @@
-"""The normal form of `fleet/rows.py` as Arrow tables, and the rows an engine gives back.
+"""Arrow schemas and conversions for the normal form (`fleet/rows.py`) and for engine results.
 
-In: packs, deployments, or the schema of somebody's table. Out: schemas, tables, and the outcomes of result rows. A column that
-a pack reads may be missing (nothing is known then); a column of another type is refused, for a text `3` is not the number 3.
+A column that a pack reads may be missing, which means unknown. A column of the wrong type is rejected, because the text `3` is not the
+number 3.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ RESULTS = pa.schema(
         pa.field("outcomes", pa.list_(pa.int64())),
     ]
 )
-"""What every engine gives back, one row a deployment: see `fleet/sql.py: pack_query`."""
+"""The schema that every engine returns, with one row per deployment; see `pack_query` in `fleet/sql.py`."""
 
 
 def schema_of(packs: Iterable[Pack] | None = None, topics: Iterable[str] = ()) -> pa.Schema:
@@ -63,7 +63,7 @@ def _pair(name: str) -> list[Any]:
 
 
 def table_of(deployments: Iterable[Deployment], schema: pa.Schema | None = None) -> pa.Table:
-    """Return the table of some deployments; `schema` says which columns, without it all there are."""
+    """Convert deployments to a table with the columns of `schema` (default: all columns)."""
     return pa.Table.from_pylist([row_of(one) for one in deployments], schema=schema or schema_of())
 
 
@@ -115,21 +115,21 @@ def _check(name: str, wanted: pa.DataType, found: pa.DataType, place: str) -> No
 
 
 class Result(NamedTuple):
-    """What an engine says of one row."""
+    """An engine's result for one row."""
 
     key: str
     outcomes: Outcomes
 
 
 def results_of(batches: Iterable[pa.RecordBatch], pack: Pack) -> Iterator[Result]:
-    """Yield the rows that an engine gave back, as the compiled function gives them."""
+    """Yield an engine's result rows in the form that the compiled evaluator returns."""
     for batch in batches:
         for row in batch.to_pylist():
             yield result_of(row, pack)
 
 
 def result_of(row: Mapping[str, Any], pack: Pack) -> Result:
-    """Return one row that an engine gave back."""
+    """Convert one result row of an engine."""
     codes = outcomes_of(row["outcomes"], len(pack.clauses))
     return Result(
         row[KEY], Outcomes(outcomes=codes, applies=row["applies"], best=row["best"], worst=row["worst"], worst_literal=row["worst_literal"])
@@ -137,7 +137,7 @@ def result_of(row: Mapping[str, Any], pack: Pack) -> Result:
 
 
 def save_parquet(batches: Iterable[pa.RecordBatch], schema: pa.Schema, path: Path) -> int:
-    """Write batches to a Parquet file and return how many rows; the file is there whole or not at all."""
+    """Write batches atomically to a Parquet file, and return the number of rows."""
     rows, unfinished = 0, path.with_name(f".{path.name}.{os.getpid()}")
     try:
         with pq.ParquetWriter(unfinished, schema, compression="zstd") as writer:

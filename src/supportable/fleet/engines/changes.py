@@ -1,8 +1,7 @@
-"""Two moments of a fleet compared, row by row: how each row changed, and which clauses are behind it.
+"""Compare a fleet at two moments, row by row, and find the clauses responsible for each change.
 
-In: a joined pack compiled, what was found of the rows on either side, and two of its moments. Out: the kinds of change and a table "row x
-clause". A clause is behind a change where it leaves less of the row on one side than on the other, and less than the level on the other
-side: without it that end of the level would not have moved so far.
+A clause is responsible if the level that it allows on one side is lower than both the level that it allows on the other side and the row's
+level there. Without it, that bound of the level would not have moved as far.
 """
 
 from __future__ import annotations
@@ -35,13 +34,13 @@ for _before, _one in enumerate(_TEXTS):
 
 
 def state_word(state: int) -> str:
-    """Return what a row in a state is counted as."""
+    """Return the level category of a state."""
     worst, best = _TEXTS[state]
     return worst if worst == best else "undecided"
 
 
 class SideRows(NamedTuple):
-    """What was found of rows at one moment, and which of them are on this side at all."""
+    """The results for rows at one moment, and which rows exist on this side."""
 
     masks: Masks
     clauses: Words
@@ -70,7 +69,7 @@ def kept(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
 
 
 class Behind:
-    """Finds the clauses behind changes."""
+    """Finds the clauses responsible for changes."""
 
     def __init__(self, made: MomentTables) -> None:
         tables, pack = made.tables, made.joined.pack
@@ -81,7 +80,7 @@ class Behind:
         self.by_name[np.arange(len(own)), [self.names.index(one) for one in own]] = 1
 
     def find(self, before: SideRows, after: SideRows) -> NDArray[np.bool_]:
-        """Return for each row and each of `names` whether the clause is behind the row's change; both sides must be there."""
+        """Return, for each row and each of `names`, whether the clause is responsible for the change. The row must be on both sides."""
         against = [self._against(side) for side in (before, after)]
         found = np.zeros((len(before.states), len(self.names)), bool)
         for end in (0, 1):
@@ -96,21 +95,21 @@ class Behind:
         return found
 
     def _against(self, side: SideRows) -> tuple[NDArray[np.bool_], NDArray[np.bool_]]:
-        """Return the clauses that surely count against a row, and those that may."""
+        """Return the clauses that definitely count against a row, and those that may."""
         failed, unknown, harmless = (
             _flags(words, side.clauses, len(self.caps)) for words in (side.masks.failed, side.masks.unknown, side.masks.harmless)
         )
         return failed, failed | unknown | (harmless & ~side.ends.applies[:, None])
 
     def _left(self, flags: NDArray[np.bool_]) -> NDArray[np.int8]:
-        """Return the level that each clause leaves of a row, by name; one more than the best where it does not count against it."""
+        """Return the level that each clause allows for a row; one above the best level if it does not count against the row."""
         found = np.full((len(flags), len(self.names)), 3, np.int8)
         for level in (1, 0):
             found[self._named(flags & (self.caps == level))] = level
         return found
 
     def _named(self, flags: NDArray[np.bool_]) -> NDArray[np.bool_]:
-        """Return flags of bits as flags of names: a clause has a bit for each of its forms."""
+        """Convert flags by bit into flags by clause id; a clause has one bit for each of its versions."""
         named: NDArray[np.bool_] = flags.astype(np.float32) @ self.by_name > 0
         return named
 

@@ -1,7 +1,6 @@
-"""A column of facts -> one small number a row: the class of its value (`policy/classes.py`).
+"""Encode a column of facts as class codes (`policy/classes.py`): 8 bits per row, or 16 for more than 256 classes.
 
-In: Arrow arrays in the normal form of a fleet (`fleet/rows.py`). Out: arrays of 8-bit numbers, 16-bit where a field has more
-than 256 classes. What lies under a NULL in an Arrow array is any value at all; every code below is masked by validity.
+The data under a NULL in an Arrow array is arbitrary, so every code is masked by validity.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ def smallest_type(size: int) -> type[Any]:
 
 
 def bits_of(buffer: Any, offset: int, length: int) -> NDArray[np.uint8]:
-    """Return a bitmap of Arrow as one 0 or 1 a row."""
+    """Unpack an Arrow bitmap into one 0 or 1 per row."""
     whole = np.frombuffer(buffer, np.uint8)[offset // 8 : (offset + length + 7) // 8]
     return np.unpackbits(whole, bitorder="little")[offset % 8 : offset % 8 + length]
 
@@ -44,7 +43,7 @@ def valid_of(array: Any) -> NDArray[np.uint8] | None:
 
 
 def flags_of(array: Any, name: str) -> NDArray[np.uint8] | None:
-    """Return 1 where a column of Booleans is true, `None` for a column that is not there or never true."""
+    """Return 1 where a Boolean column is true, or `None` if the column is missing or never true."""
     if array is None or pa.types.is_null(array.type):
         return None
     if not pa.types.is_boolean(array.type):
@@ -64,7 +63,7 @@ def _wrong_type(name: str, found: Any, kind: str) -> EngineError:
 
 
 class Coder:
-    """Gives the values of one field their codes, array by array; it remembers the texts it has met."""
+    """Encodes the values of one field, caching the texts that it has seen."""
 
     def __init__(self, classes: Classes) -> None:
         self.classes = classes
@@ -74,11 +73,11 @@ class Coder:
         self.shift = 0
         self.table: Codes | None = None
         if self.kind == "integer":
-            # The first whole number that is not below each bound.
+            # For each bound, the first integer that is not below it.
             self.ends = [bound + equal for bound, equal, _ in classes.below]
             low, high = (self.ends[0] - 1, self.ends[-1]) if self.ends else (0, 0)
             if high - low < _TABLE_MAX and abs(low) < 1 << 62:
-                # Below zero there is one class in almost every policy, and the table can start at zero.
+                # Almost every policy has a single class below zero, so the table can start at zero.
                 self.shift = 0 if low >= 0 and high < _TABLE_MAX else low
                 self.table = self._by_place(np.arange(self.shift, high + 1))
         elif self.kind not in ("boolean", "version", "date"):
@@ -90,7 +89,7 @@ class Coder:
         """Return the codes of a column; `absent` is its column of Booleans, if there is one."""
         flags = flags_of(absent, f"{self.classes.field}|absent")
         if pa.types.is_dictionary(array.type) and array.dictionary.null_count:
-            # A NULL among the values of a dictionary is no NULL of the column.
+            # Arrow does not count a NULL among a dictionary's values as a NULL of the column.
             array = array.dictionary_decode()
         valid = valid_of(array)
         found = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._known(array)
@@ -162,10 +161,9 @@ class Coder:
 
 
 class Identities:
-    """Numbers the values of one field so that two rows have one number exactly where `same` calls their values the same.
-
-    0 is unknown and 1 absent. Versions are the same by their order key, so that all texts without a version are one.
-    Numbers hold for one array only.
+    """Numbers the values of one field so that two rows are equal exactly if `same` considers their values equal.//0 is unknown and 1 is
+    absent. Versions are compared by their order key, so all texts without a version are equal. The numbers are valid within one array
+    only.
     """
 
     def __init__(self, field: str) -> None:

@@ -1,9 +1,7 @@
-"""Rows of a fleet -> the configurations that a plan tells apart: rows of one configuration have plans of the same cost.
+"""Group the rows of a fleet into configurations, within which all plans have the same cost.
 
-In: batches in the normal form of a fleet, and what tells facts apart (`fleet/configurations.py`). Out: the number of the configuration of
-each row with the names of its items in the order in which those of the configuration stand, and a deployment for each configuration. What
-one would get wrong: items have no order for a policy, so two rows whose nodes stand the other way round are one configuration; where items
-differ only in what is compared with each other, two rows may stay two configurations that could be one, which costs time and nothing else.
+Policies ignore the order of items, so rows whose nodes are in a different order share a configuration. If items differ only in fields that
+are compared with each other, equivalent rows may end up in separate configurations, which costs only time.
 """
 
 from __future__ import annotations
@@ -30,14 +28,14 @@ Codes = NDArray[np.uint32]
 
 
 class RowConfigurations(NamedTuple):
-    """Of each row the number of its configuration, and for each listing that counts the names of its items in the common order."""
+    """Each row's configuration number and, for each relevant listing, its item names in canonical order."""
 
     numbers: NDArray[np.int32]
     names: Mapping[str, list[list[str]]]
 
 
 class _Ordered(NamedTuple):
-    """The items of one listing of a batch: what each row is told apart by, where its items start, and the order of all."""
+    """One listing of a batch: each row's signature, the offsets of its items, and the canonical order of all items."""
 
     parts: list[bytes]
     starts: NDArray[np.int64]
@@ -46,7 +44,7 @@ class _Ordered(NamedTuple):
 
 
 class Configurations:
-    """Collects the configurations of a fleet, most often in the order in which they first come."""
+    """Collects the configurations of a fleet, numbered in order of first appearance."""
 
     def __init__(self, telling: FactCodes) -> None:
         self.telling = telling
@@ -103,7 +101,7 @@ class Configurations:
         self.deployments.append(found._replace(listings=listings))
 
     def _rename(self, field: str, items: Iterable[dict[str, Any]]) -> None:
-        """Replace a value that all items share, such as their domain, by the first like it: plans then reach states answered before."""
+        """Replace a value that all items share, such as their domain, with the first equivalent one, so that plans reuse cached states."""
         having = [item for item in items if item.get(field) is not None]
         if len({item[field] for item in having}) == 1:
             value = having[0][field]
@@ -130,7 +128,7 @@ class Configurations:
         return found
 
     def _ordered(self, columns: Mapping[str, Any], listing: str, rows: int) -> _Ordered:
-        """Return the items of a listing of all rows, those of a row in the order of what they are told apart by."""
+        """Return the items of a listing for all rows, sorted within each row by their codes."""
         items = items_of(columns, rows, listing)
         total = int(items.counts.sum())
         codes = self._codes(items.columns, self.items[listing], total)
@@ -150,7 +148,7 @@ class Configurations:
 
 
 def in_order(listing: Listing, name: str, order: list[int]) -> Listing:
-    """Return a listing with its items in another order, each called by its place, so that no sentence names a node."""
+    """Reorder the items of a listing and name them by position, so that no message mentions a particular node."""
     return listing._replace(
         items=tuple(
             listing.items[place]._replace(name=f"({at})" if name == "nodes" else f"{name} {at}") for at, place in enumerate(order, 1)

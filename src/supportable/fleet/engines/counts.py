@@ -1,7 +1,7 @@
-"""What an `IssuerJudge` counted as rows of a table, so that counts of many parts of a fleet can be added up elsewhere.
+"""Serialise the counts of an `IssuerJudge` as a table, so that the counts of many partitions can be combined.
 
-In: judges. Out: an Arrow table with the columns of `COUNTS`. Rows that are equal in the columns `ALIKE` may be made one, in any order:
-the sum of `count`, and the example with the least key. `take_counts` puts them into a judge as if it had judged the fleet itself.
+Rows that are equal in the `ALIKE` columns can be merged in any order, by summing `count` and keeping the example with the least key.
+`take_counts` loads the result into a judge as if it had evaluated the whole fleet.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
 
 
 def _told(row: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a row without what is not known, which is most of it."""
+    """Drop the unknown values of a row, which are most of them."""
     return {
         name: [_told(item) if item is not None else None for item in value] if isinstance(value, list) else value
         for name, value in row.items()
@@ -57,9 +57,9 @@ def _told(row: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = True) -> Counted:
-    """Return what was counted for the issuer of a judge, and give the judge, which has judged nothing, the patterns of what is undecided.
+    """Return the counts for a judge's issuer, and load the undecided patterns into the judge, which must be unused.
 
-    `schema` is that of the fleet; `search` says whether to look for what decides alone.
+    `schema` is the fleet's schema. `search` selects whether to look for single deciding facts.
     """
     rows = counts.filter(pc.equal(counts.column("issuer"), judge.issuer)).to_pylist()
     by_name: dict[str, Counter[Any]] = {"state": Counter(), "failed": Counter(), "unknown": Counter()}

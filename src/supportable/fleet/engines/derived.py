@@ -1,7 +1,6 @@
-"""What follows from the facts of a fleet, a column at a time: the same rules as for one deployment (`facts/derived.py`).
+"""Derive facts for a fleet a column at a time, by the same rules as for one deployment (`facts/derived.py`).
 
-In: a batch in the normal form of a fleet. Out: the batch with what follows, so that every engine sees the facts that `check` sees. Which
-columns there are depends on the columns of the batch alone, never on its rows.
+Every engine thus sees the same facts as `check`. The resulting columns depend only on the batch's schema, never on its rows.
 """
 
 from __future__ import annotations
@@ -30,12 +29,12 @@ _LISTING = "nodes"
 
 
 def input_columns() -> set[str]:
-    """Return the columns from which something may follow."""
+    """Return the columns from which facts can be derived."""
     return {name for rule in rules() for field, _ in rule.when for name in (field, absent_column(field))}
 
 
 class _Facts:
-    """The facts of rows, or of the items of a listing: columns by name, what was tested, and where sources contradict each other."""
+    """The facts of rows or of listing items: columns by name, cached tests, and the rows with contradictions."""
 
     def __init__(self, columns: dict[str, Any], rows: int) -> None:
         self.columns, self.rows = columns, rows
@@ -74,7 +73,7 @@ class _Facts:
         return found | _fitting(column, field, test)
 
     def dispute(self, fields: Sequence[str], where: Flags) -> None:
-        """Take back what contradicts itself: nothing is known of these fields there, and nothing follows for them."""
+        """Make contradictory fields unknown in these rows, and prevent deriving them again."""
         for field in fields:
             self._disputed[field] = self._disputed.get(field, np.zeros(self.rows, np.bool_)) | where
             if field in self.columns:
@@ -123,7 +122,7 @@ def _flags(array: Any) -> Flags:
 
 
 def with_derived(batch: Any) -> Any:
-    """Return the batch with what follows from its facts by definition, and with unstated topics as not used."""
+    """Add derived facts to a batch, and mark unstated topics as not used."""
     batch = with_unused_topics(batch)
     whole = _Facts({name: batch.column(name) for name in batch.schema.names}, batch.num_rows)
     listed = whole.columns.get(_LISTING)
@@ -164,7 +163,7 @@ def _apply(rule: Rule, whole: _Facts, items: _Facts | None, offsets: NDArray[np.
 
 
 def derived_schema(schema: Any) -> Any:
-    """Return the schema that batches of this one have with what follows."""
+    """Return the schema of a batch after derived facts have been added."""
     return with_derived(pa.RecordBatch.from_pylist([], schema)).schema
 
 
@@ -174,7 +173,7 @@ def _numbers(array: Any) -> NDArray[np.int64]:
 
 
 def _of_some_item(held: Flags, offsets: NDArray[np.int64]) -> Flags:
-    """Return of which rows some item holds."""
+    """Return a mask of the rows in which the condition holds for at least one item."""
     sums = np.concatenate([[0], np.cumsum(held)])
     found: Flags = sums[offsets[1:]] > sums[offsets[:-1]]
     return found

@@ -1,8 +1,6 @@
-"""DuckDB judges a fleet by the SQL of `fleet/sql.py`.
+"""Evaluate a pack over a normalised fleet in DuckDB, using the SQL of `fleet/sql.py`.
 
-In: Parquet files, Arrow data or a DuckDB relation in the normal form of `fleet/rows.py`, and a pack. Out: Arrow record batches
-(`fleet/engines/arrow.py: RESULTS`) while the engine is still reading: memory stays bounded, and what does not fit goes to a folder
-that is removed at the end.
+Results are streamed as Arrow record batches. Memory is bounded: DuckDB spills to a temporary folder that is removed afterwards.
 """
 
 from __future__ import annotations
@@ -33,7 +31,7 @@ _FLEET = "fleet"
 
 
 class Limits(NamedTuple):
-    """What the engine may take; `threads` is all there are when it is `None`, `spill` the folder for what does not fit."""
+    """Resource limits for the engine. `threads=None` uses all processors; `spill` is the parent folder for temporary data."""
 
     memory_mb: int = 512
     threads: int | None = None
@@ -41,10 +39,10 @@ class Limits(NamedTuple):
 
 
 @contextmanager
-def judging(source: Any, pack: Pack, limits: Limits = Limits()) -> Iterator[pa.RecordBatchReader]:  # noqa: B008 - a value
-    """Judge each row of `source` by the pack: a reader of batches, to be read before the block ends.
+def judging(source: Any, pack: Pack, limits: Limits = Limits()) -> Iterator[pa.RecordBatchReader]:  # noqa: B008 - immutable
+    """Evaluate the pack for each row of `source`, yielding a batch reader that is valid only inside the block.
 
-    `source` is a path of a Parquet file (or several, or a pattern), an Arrow table, dataset or reader, or a DuckDB relation.
+    `source` is a Parquet path, pattern or list of paths; an Arrow table, dataset or reader; or a DuckDB relation.
     """
     place = _place(source)
     with explain_errors(place):
@@ -64,7 +62,7 @@ def judging(source: Any, pack: Pack, limits: Limits = Limits()) -> Iterator[pa.R
 
 @contextmanager
 def connected(limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
-    """Open a database in memory that keeps to the limits; the folder for what does not fit is gone at the end."""
+    """Open an in-memory database within the limits; its spill folder is deleted afterwards."""
     with tempfile.TemporaryDirectory(prefix="supportable-", dir=limits.spill) as spill:
         config: dict[str, str | bool | int | float | list[str]] = {
             "memory_limit": f"{limits.memory_mb}MB",
@@ -78,11 +76,11 @@ def connected(limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
 
 
 def _processors() -> int:
-    """Return how many processors this process may use; Windows does not say."""
+    """Return the number of processors that this process may use, or all processors where the system cannot report that."""
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
-def judge_table(source: Any, pack: Pack, limits: Limits = Limits()) -> pa.Table:  # noqa: B008 - a value
+def judge_table(source: Any, pack: Pack, limits: Limits = Limits()) -> pa.Table:  # noqa: B008 - immutable
     """Judge each row of `source` and return all results at once; see `judging`."""
     with judging(source, pack, limits) as reader:
         return reader.read_all()
@@ -97,7 +95,7 @@ def _relation(connection: duckdb.DuckDBPyConnection, source: Any) -> duckdb.Duck
 
 
 def _query(connection: duckdb.DuckDBPyConnection, relation: duckdb.DuckDBPyRelation, pack: Pack, place: str) -> str:
-    # Asking the relation itself for its schema would read the first batch of a reader, which is then gone.
+    # Asking the relation for its schema would consume the first batch of a reader.
     columns = zip(relation.columns, relation.types, strict=True)
     none = connection.sql(f"SELECT {', '.join(f'CAST(NULL AS {kind}) AS {DUCKDB.identifier(name)}' for name, kind in columns)} LIMIT 0")
     return pack_query(pack, DUCKDB, _FLEET, columns_of(none.to_arrow_table().schema, place))
@@ -113,7 +111,7 @@ def _place(source: Any) -> str:
 
 @contextmanager
 def explain_errors(place: str) -> Iterator[None]:
-    """Say in one sentence what the engine could not do."""
+    """Convert engine errors into a one-sentence `EngineError`."""
     try:
         yield
     except duckdb.OutOfMemoryException:

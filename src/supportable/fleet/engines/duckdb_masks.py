@@ -1,7 +1,6 @@
-"""DuckDB as the engine of a fleet: the masks of a batch, found by the plain SQL of `fleet/sql.py`.
+"""Compute the masks of a batch with plain SQL, as an independent alternative to `fleet/engines/tables.py`.
 
-In: a joined pack, and batches in the normal form of a fleet. Out: the same `Masks` as the lookup tables give (`fleet/engines/tables.py`),
-by another way. A query is planned for each batch, which takes longer than running it over few rows: batches should be large.
+The query is planned for each batch, which takes longer than running it on a few rows, so batches should be large.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ _FLEET = "fleet"
 
 
 class _Query:
-    """The query of one pack over one schema, planned once: the rows of a batch are put into a table, judged and taken out again."""
+    """The query for one pack; its SQL is generated once per schema."""
 
     def __init__(self, made: MomentTables, limits: Limits) -> None:
         self.tables = made.tables
@@ -35,7 +34,7 @@ class _Query:
         self.texts: dict[Any, str] = {}
 
     def masks(self, batch: Any) -> Masks:
-        """Return what was found of each row of one batch."""
+        """Return the masks for the rows of one batch."""
         if not self.tables.clauses or not batch.num_rows:
             return masks_of(self.tables, np.zeros((batch.num_rows, len(self.tables.clauses)), np.uint8))
         with explain_errors(_PLACE), connected(self.limits) as connection:
@@ -48,7 +47,7 @@ class _Query:
         return masks_of(self.tables, marks_of([words[name] for name in words], len(self.tables.clauses)))
 
 
-def by_duckdb(made: MomentTables, limits: Limits = Limits()) -> Any:  # noqa: B008 - a value
+def by_duckdb(made: MomentTables, limits: Limits = Limits()) -> Any:  # noqa: B008 - immutable
     """Return the engine that runs the SQL of the joined pack."""
     return _Query(made, limits).masks
 
@@ -61,10 +60,7 @@ def marks_of(words: list[NDArray[np.int64]], clauses: int) -> NDArray[np.uint8]:
 
 
 def masks_of(tables: Tables, marks: NDArray[np.uint8]) -> Masks:
-    """Return the masks that marks stand for.
-
-    The numbers of marks stand in `fleet/sql.py: _MARKS`; each mask is a formula over their three bits.
-    """
+    """Convert marks to masks. `_MARKS` in `fleet/sql.py` defines the marks; each mask is a formula over their three bits."""
     in_order = marks[:, list(tables.order)] if tables.order else marks
     low, middle, high = (_packed((in_order & bit) != 0, tables.words) for bit in (1, 2, 4))
     used = tables.used[:, None]
@@ -79,7 +75,7 @@ def masks_of(tables: Tables, marks: NDArray[np.uint8]) -> Masks:
 
 
 def _packed(flags: NDArray[np.bool_], words: int) -> Words:
-    """Return flags, a column a clause, as words of 64 bits, `[words, rows]`."""
+    """Pack flags with one column per clause into 64-bit words of shape `[words, rows]`."""
     octets = np.packbits(flags, axis=1, bitorder="little")
     whole = np.zeros((len(flags), 8 * words), np.uint8)
     whole[:, : octets.shape[1]] = octets
@@ -87,7 +83,7 @@ def _packed(flags: NDArray[np.bool_], words: int) -> Words:
 
 
 def regrouped(batches: Iterable[Any], rows: int = ROWS_AT_ONCE) -> Iterator[Any]:
-    """Yield the same rows in batches of at least so many rows, but for the last."""
+    """Yield the same rows in batches of at least `rows` rows, except for the last."""
     held: list[Any] = []
     for batch in batches:
         held.append(batch)

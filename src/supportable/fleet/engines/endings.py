@@ -1,7 +1,7 @@
-"""What leaves support in a fleet, on which day, and for how many deployments, whatever else is known of them.
+"""Count the deployments of a fleet that are affected by each end-of-support date.
 
-In: batches in the normal form, and packs. Out: `Loss`es, the first day first. What one would get wrong: a release ends for a deployment
-that is not supported already, or not decided, just the same; so every release is looked up by itself, each different one once.
+A release reaches end of support even if its deployment is already unsupported or undecided, so each distinct release is looked up once, on
+its own.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _LABEL = "|label"
 
 
 class Endings:
-    """Takes the batches of a fleet, and counts what ends for how many of its deployments."""
+    """Collects the batches of a fleet, and counts past and upcoming ends of support."""
 
     def __init__(self, packs: Iterable[Compiled], as_of: str, known: str) -> None:
         self._packs = [one for one in packs if is_life_cycle(one.pack) and one.skipped is None]
@@ -47,7 +47,7 @@ class Endings:
         self._groups: dict[Ending | Problem, Counter[str]] = {}
 
     def rows_having(self, batch: Any) -> dict[Ending | Problem, Any]:
-        """Return what ends or has ended in a batch, each with the places of the rows that have it."""
+        """Return the past and upcoming ends of support in a batch, each with the indices of the affected rows."""
         import numpy
         import pyarrow.compute as pc
 
@@ -75,12 +75,12 @@ class Endings:
                 self._groups.setdefault(told, Counter()).update({one["values"]: one["counts"] for one in groups if one["values"]})
 
     def losses(self, until: str | None = None) -> tuple[Loss, ...]:
-        """Return what ends, up to a day."""
+        """Return the upcoming ends of support, optionally up to a date."""
         named = sorted(one for one in self._counts if isinstance(one, Ending) and (until is None or one.day <= until))
         return tuple(Loss(one.day, one.text, self._counts[one], tuple(self._keys[one]), ranked(self._groups.get(one, {}))) for one in named)
 
     def ended(self) -> tuple[Matter, ...]:
-        """Return what has ended, the worst and most frequent first."""
+        """Return the life cycles that have ended, worst and most frequent first."""
         found = [
             Matter(one.status, one.text, one.fix, self._counts[one], tuple(self._keys[one]), ranked(self._groups.get(one, {})), one.unless)
             for one in self._counts
@@ -89,7 +89,7 @@ class Endings:
         return tuple(sorted(found, key=lambda one: (STATUSES.index(one.status), -one.deployments, one.text)))
 
     def _told(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
-        """Yield what ends or has ended, with the places of rows that have it; `table` is a batch, or the structs of nodes."""
+        """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
         import numpy
 
         schema = table.schema if hasattr(table, "schema") else table.type
@@ -111,7 +111,7 @@ class Endings:
     def _looked_up(self, facts: dict[str, Any], node: bool) -> LifeCycles:
         known = repr(sorted((name, value) for name, value in facts.items() if value is not None))
         if known not in self._cycles:
-            # Rules on the life cycle of a system wait for the product, which may have one of its own.
+            # Life-cycle rules for an operating system need a known product, because a product can have its own life cycle.
             alone = {"workload.product": "other", _NODES: [{"name": "", **facts}], complete_column(_NODES): True}
             row = {KEY: "", **(alone if node else facts)}
             deployment = deployment_of_row(row)
@@ -122,7 +122,7 @@ class Endings:
 
 
 def _last_day_sold(selling: Judged, known: Deployment) -> str | None:
-    """Return the last day of the rows by which an offer may apply: lists seldom have the service pack that it asks for."""
+    """Return the last date of any matrix row under which an offer could apply; inventories rarely have the service pack that it needs."""
     node = next(iter(known.listing(_NODES).items), None)
     days = [
         row.dates.until or NEVER
@@ -134,7 +134,7 @@ def _last_day_sold(selling: Judged, known: Deployment) -> str | None:
 
 
 def _extensions(judgement: Judgement) -> Iterator[Ending]:
-    """Yield when support that was bought for the time after an end runs out."""
+    """Yield the end dates of extended support that was bought."""
     ground = ground_of(judgement)
     strict = ground.run(ground.known)
     for failure in failures(ground.known, [one for one in strict if one.code == FALSE and ground.counts(one)], strict):

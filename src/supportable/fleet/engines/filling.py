@@ -1,8 +1,7 @@
-"""Rows of a fleet with one field filled in: what if this were known, and this were its value.
+"""Fill in one unknown field for many rows, to test whether knowing it would decide their level.
 
-In: a table in the normal form, a field (or a listing) and a value. Out: a batch in which the field has that value wherever it was
-unknown, for every item of its listing. A listing of which nobody named an item has one item of which nothing is known
-(`verdict/judge.py` does so too): learning which items there are is of no use without learning the facts of each.
+The value is set wherever the field is unknown, for every item of its listing. A listing without known items gets one unknown item, as in
+`verdict/judge.py`, because knowing the items is useless without knowing their facts.
 """
 
 from __future__ import annotations
@@ -31,7 +30,7 @@ class _Listing:
         found = items_of(columns, rows, name)
         total = int(found.counts.sum())
         empty = (found.counts == 0) & (found.complete == 0)
-        # Each empty one gets an item that is no row of `found.columns`.
+        # Each empty listing gets one placeholder item that is not in `found.columns`.
         counts = np.where(empty, 1, found.counts)
         ends = np.cumsum(counts)
         places = np.zeros(int(counts.sum()), np.int64)
@@ -66,7 +65,7 @@ class Rows:
         return bool((listed.complete & (listed.counts == 0)).any())
 
     def unknown(self, field: str) -> NDArray[np.bool_]:
-        """Return which rows do not know the field, of any item; of a listing, whether they do not know that it is complete."""
+        """Return a mask of the rows in which the field is unknown for any item, or in which the listing is not known to be complete."""
         if field in LISTINGS:
             return ~self.listed[field].complete
         listing = FIELDS[field].listing

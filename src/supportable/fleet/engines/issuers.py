@@ -1,7 +1,6 @@
-"""The packs of one issuer run over batches of a fleet: a row of the table for each deployment, and what is counted for the summary.
+"""Evaluate one issuer's packs over the batches of a fleet, producing result rows and summary counts.
 
-In: compiled packs, batches in the normal form of a fleet. Out: Arrow tables with the columns of `ROWS`, and counts. An engine finds the
-masks (any function from a batch to `Masks`); everything after that is the same for all.
+An engine is any function from a batch to `Masks`; all later steps are shared by all engines.
 """
 
 from __future__ import annotations
@@ -39,7 +38,7 @@ ROWS = pa.schema(
         ("failed", _TEXTS), ("unknown", _TEXTS), ("deciding", _TEXTS),
     ]
 )  # fmt: skip
-"""The columns of the table: see `fleet/judging.py`."""
+"""The columns of the result table; see `docs/fleet-outputs.md`."""
 _WORDS = pa.array(["unsupported", "limited", "full"], _TEXT)
 Engine = Callable[[Any], Masks]
 EngineMaker = Callable[[MomentTables], Engine]
@@ -51,7 +50,7 @@ def by_tables(made: MomentTables) -> Engine:
 
 
 class Counted(NamedTuple):
-    """What one issuer's packs say of a fleet: deployments by state, failing and unknown clauses, what decides, by group and state."""
+    """One issuer's counts for a fleet: by state, by failed and unknown clause, by deciding fact, and by group."""
 
     states: Mapping[int, int]
     failed: Counter[str]
@@ -59,11 +58,11 @@ class Counted(NamedTuple):
     alone: Counter[str]
     searched: int
     groups: Mapping[str, Mapping[str | None, Counter[int]]]
-    """Deployments by state of each value of each column to group by."""
+    """Counts by state for each value of each grouping column."""
 
 
 class IssuerJudge:
-    """Judges batches by the packs of one issuer, and counts."""
+    """Evaluates batches against one issuer's packs, and counts the results."""
 
     def __init__(
         self,
@@ -74,7 +73,7 @@ class IssuerJudge:
         made: MomentTables | None = None,
         searching: bool = True,
     ) -> None:
-        """`made` are the tables of the packs, where they were compiled before; undecided rows are kept only for `searching`."""
+        """`made` supplies already compiled tables. Undecided rows are stored only if `searching` is set."""
         self.searching = searching
         self.issuer = issuer
         self.made = made or compile_moments(join(issuer, [[one.pack for one in packs]]))
@@ -117,7 +116,7 @@ class IssuerJudge:
         )
 
     def _names(self, batch: Any, wanted: NDArray[np.bool_]) -> dict[str, Any]:
-        """Return the names of the items of each listing of the rows that are wanted, so that facts of items can be named."""
+        """Return the item names of each listing for the selected rows, so that deciding facts can refer to them."""
         found: dict[str, Any] = {}
         rows = np.flatnonzero(wanted)
         for listing in self.undecided.listings:
@@ -129,7 +128,7 @@ class IssuerJudge:
         return found
 
     def finished(self, rows: Any, decided_by: Mapping[int, Slots]) -> Any:
-        """Return rows of `take` as rows of the table: none decide a decided one, NULL stands where it was not searched for."""
+        """Add the `deciding` column to rows from `take`: empty for a decided row, NULL if no search was made."""
         numbers = rows.column("pattern").to_numpy()
         deciding: list[Sequence[str] | None] = [None, ()]
         places = (numbers == -1).astype(np.int64)
@@ -146,7 +145,7 @@ class IssuerJudge:
         return self.added_up()._replace(alone=alone.fields, searched=alone.rows)
 
     def added_up(self) -> Counted:
-        """Return what was counted so far but for what decides alone: the counts of parts of a fleet add up to those of the fleet."""
+        """Return the counts so far without the deciding facts. These counts can be summed over partitions."""
         failed: Counter[str] = Counter()
         unknown: Counter[str] = Counter()
         states: Counter[int] = Counter()
@@ -163,7 +162,7 @@ class IssuerJudge:
 
 
 def clause_counts(made: MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:
-    """Return of how many rows a mask names each clause, for patterns that stand for `counts` rows each."""
+    """Count the rows in which a mask includes each clause; each pattern represents `counts` rows."""
     bits = np.unpackbits(np.ascontiguousarray(mask.T).view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
     sums = counts @ bits.astype(np.int64)
     found: Counter[str] = Counter()
@@ -190,7 +189,7 @@ def _values(batch: Any, name: str) -> Any:
 
 
 def level_word(state: int) -> str:
-    """Return what a deployment in a state is counted as."""
+    """Return the level category of a state."""
     ends = STATES[state]
     if ends is None:
         return "silent"

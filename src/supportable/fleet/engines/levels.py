@@ -1,8 +1,7 @@
-"""Rows of a fleet by how they stand to a level, and the configuration of each of which a document may speak.
+"""Classify the rows of a fleet relative to a target level, and assign a configuration to each row that a policy may cover.
 
-In: the packs of the issuers that count, and batches in the normal form of a fleet. Out: one row a deployment, ready for its plan. What one
-would get wrong: a deployment is at the level only if each issuer that may speak leaves it there and one that must speak surely does, which
-is what a plan has to reach (`plan/search_space.py`).
+A deployment is at the level only if every issuer that may apply allows it and a required issuer definitely applies. This is the same goal
+that a plan must reach (`plan/search_space.py`).
 """
 
 from __future__ import annotations
@@ -30,11 +29,11 @@ ROWS = pa.schema(
         ("headline", _TEXT), ("conditions", _TEXTS),
     ]
 )  # fmt: skip
-"""The columns of the table of `fleet plan`: see `fleet/plan.py`."""
+"""The columns of the `fleet plan` table; see `docs/fleet-plans.md`."""
 
 
 class Standing:
-    """Judges batches by the packs of some issuers; where `named` are given, each of them must speak."""
+    """Evaluates batches against several issuers' packs. If issuers are `named`, each of them must apply."""
 
     def __init__(self, issuers: Mapping[str, Sequence[Compiled]], level: Level, named: Sequence[str]) -> None:
         self.level, self.named = level, tuple(named)
@@ -42,9 +41,9 @@ class Standing:
         self.engines = {issuer: by_tables(made) for issuer, made in self.made.items()}
 
     def rows(self, batch: Any, configurations: Configurations, *, observed: Any) -> Any:
-        """Return a row for each of a batch; all that are not silent are counted in their configurations, for a level may end.
+        """Return one result per row. Every covered row gets a configuration, because its current level may expire.
 
-        `observed` is the batch without what follows from its facts: that changes with them, and is no work of a plan.
+        `observed` is the batch without derived facts, which follow from the other facts and are not changed by a plan directly.
         """
         count = batch.num_rows
         worst, best = np.full(count, int(Level.FULL), np.int8), np.full(count, int(Level.FULL), np.int8)

@@ -1,11 +1,10 @@
-"""Conditions -> lookup tables over class codes, exact for three values.
+"""Compile conditions into lookup tables over class codes, exact in three-valued logic.
 
-In: formulas (each a condition and the number of its bit). Out: a `Layer`: how each input's code is found, and groups of inputs
-with one table each. A formula is an "and" of parts; each part lies within one group, whose table says for every combination
-of codes which formulas are not false and which are true. The answer of a formula is the "and" of its bits over the groups.
+A formula is a conjunction of parts, and each part lies within one group of inputs. For every combination of codes, the group's table
+records which formulas are not false and which are true. A formula's value is the conjunction of its bits over all groups.
 
-A formula that is rather an "or" is kept negated (`Formula.negated`): "not any" is "all not". A part that does not fit into
-one group becomes an input of its own, found by a table over its inputs or, where that would be too large, by steps.
+A disjunction is stored negated (`Formula.negated`), because "not any" is "all not". A part that does not fit in one group becomes an input
+of its own, computed by one table or, if that would be too large, in several steps.
 """
 
 from __future__ import annotations
@@ -62,7 +61,7 @@ class AboveCodes(NamedTuple):
 
 
 class SizeCodes(NamedTuple):
-    """How many items a listing has: twice the place of their number among `bounds`, plus one where the listing is complete."""
+    """The size of a listing: twice the position of its item count among `bounds`, plus one if the listing is complete."""
 
     listing: str
     bounds: tuple[int, ...]
@@ -81,14 +80,14 @@ class SameCodes(NamedTuple):
 
 
 class SlotCodes(NamedTuple):
-    """The truth of one condition on the items of a listing, found below it."""
+    """The truth of one condition on the items of a listing, computed in the listing's own layer."""
 
     listing: str
     slot: int
 
 
 class TableCodes(NamedTuple):
-    """What a table holds at the place that the inputs' codes, each times its stride, add up to."""
+    """The table entry at the index given by the sum of each input's code times its stride."""
 
     inputs: tuple[int, ...]
     strides: tuple[int, ...]
@@ -106,7 +105,7 @@ Step = FieldCodes | AboveCodes | SizeCodes | OddCodes | SameCodes | SlotCodes | 
 
 
 class Group(NamedTuple):
-    """A table with one row of words a combination of its inputs' codes: first which formulas are not false, then which are true."""
+    """A table with one row of words per combination of input codes: first the formulas that are not false, then those that are true."""
 
     inputs: tuple[int, ...]
     strides: tuple[int, ...]
@@ -114,7 +113,7 @@ class Group(NamedTuple):
 
 
 class Layer(NamedTuple):
-    """The steps that give one code array an input, in an order in which they can be run, and the groups over them."""
+    """The steps that compute one code array per input, in execution order, and the groups over these inputs."""
 
     steps: tuple[Step, ...]
     sizes: tuple[int, ...]
@@ -124,7 +123,7 @@ class Layer(NamedTuple):
 
 
 class Formula(NamedTuple):
-    """The parts of which all hold, each with the truth it is wanted to have; `negated` where this is the formula's opposite."""
+    """A conjunction of parts, each with its required truth value. If `negated`, it represents the opposite of the condition."""
 
     parts: tuple[tuple[Condition, bool], ...]
     negated: bool
@@ -157,9 +156,9 @@ def _along(vector: Truths, axis: int, axes: int) -> Truths:
 
 
 class Scope:
-    """The inputs that conditions of one place read: of the whole deployment, or of an item of a listing (`above` is then the whole).
+    """The inputs read by conditions on the deployment, or on the items of a listing (`above` is then the deployment's scope).
 
-    `slots` gives the conditions on listings the bit they have in the words of their listing, and whether it is negated.
+    `slots` maps each condition on a listing to that listing and to its bit in the listing's words.
     """
 
     def __init__(
@@ -183,7 +182,7 @@ class Scope:
 
     def _input(self, step: Step, size: int) -> int:
         new = len(self.steps)
-        # Named tuples of two kinds are equal where their values are.
+        # Named tuples of different types compare equal if their values do, so the type is part of the key.
         found = new if isinstance(step, TableCodes) else self._known.setdefault((type(step), step), new)
         if found == len(self.steps):
             self.steps.append(step)
@@ -198,7 +197,7 @@ class Scope:
         return self._input(FieldCodes(name), size)
 
     def leaf(self, condition: Condition) -> tuple[int, Truths] | None:
-        """Return the one input whose codes give the truth of a condition, and the truth for each code; `None` for a joined one."""
+        """Return the single input that determines a condition and the truth for each code, or `None` for a compound condition."""
         if condition not in self._leaves:
             self._leaves[condition] = self._leaf(condition)
         return self._leaves[condition]
@@ -248,7 +247,7 @@ class Scope:
         return prod(self.sizes[one] for one in inputs)
 
     def strides(self, inputs: tuple[int, ...]) -> tuple[int, ...]:
-        """Return what each input's code counts for in the place of a combination, the last input fastest."""
+        """Return each input's multiplier in the index of a combination; the last input varies fastest."""
         return tuple(self.size(inputs[at + 1 :]) for at in range(len(inputs)))
 
     def table(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
@@ -328,9 +327,10 @@ class Scope:
         return self._input(TableCodes((listed, out), (3, 1), np.minimum(rows, columns).ravel()), 3)
 
     def _by_columns(self, rows: list[Row], inputs: tuple[int, ...]) -> int:
-        """Return the input for "one of these rows", read column by column: a state is what each row can still be, and equal states are one.
+        """Return the input for "any of these rows matches", read column by column.
 
-        Too many states: half of the rows at a time (eight rows have at most 3 to the 8th states).
+        A state records what each row can still be, and equal states are merged. With too many states, the rows are split in half; eight
+        rows have at most 3 ** 8 states.
         """
         if not rows:
             return self._input(TableCodes(inputs[:1], (1,), np.zeros(self.sizes[inputs[0]], np.uint8)), 3)
@@ -352,7 +352,7 @@ class Scope:
         return self._input(TableCodes((before,), (1,), truths.astype(np.uint8)), 3)
 
     def _cells(self, rows: list[Row], column: int, size: int) -> NDArray[np.uint8]:
-        """Return what the cells of one column say for each of its codes, two bits a row: not false, and true."""
+        """Return the truth of one column's cells for each of its codes, as two bits per row: not false, and true."""
         flags = np.ones((size, 2 * len(rows)), np.uint8)
         for at, row in enumerate(rows):
             for cell in row.cells:
@@ -364,7 +364,7 @@ class Scope:
 
 
 def _count(operator: str, bound: int, place: int, bounds: tuple[int, ...]) -> int:
-    """Return the truth of a count at a place among the bounds: so many that bound `at` is reached, but not the next."""
+    """Return the truth of a count condition for a size code, where the count reaches bound `at` but not the next."""
     at, complete = divmod(place, 2)
     number = bounds[at - 1] if at else -1
     now = compare(operator, number, bound)
@@ -393,9 +393,9 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
 
 
 def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
-    """Return inputs that must lie in one group, for parts that read several; what would be too large is made an input."""
+    """Return the sets of inputs that must share a group. A part that would make its set too large becomes an input."""
     clusters: dict[int, frozenset[int]] = {}
-    # The small ones first: each that fits saves a step for every row.
+    # Smallest first: each part that fits saves one step per row.
     for part in sorted(parts, key=lambda part: scope.size(scope.reads(part))):
         reads = scope.reads(part)
         merged = reads.union(*(clusters.get(one, frozenset((one,))) for one in reads))
@@ -405,14 +405,14 @@ def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozense
         if len(reads) == 1 and scope.size(reads) > limit:
             merged = reads
         clusters.update(dict.fromkeys(merged, merged))
-    # Making a part an input may do the same to a piece that an earlier part shares, which then reads something else.
+    # Deriving a part can also derive a subcondition of an earlier part, which then reads different inputs.
     if any(not reads <= clusters.get(min(reads), frozenset()) for part in parts if (reads := scope.reads(part))):
         return _clusters(scope, parts, limit)
     return list(dict.fromkeys(clusters.values()))
 
 
 def _packed(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
-    """Put clusters together as long as a group stays within the limit: the largest first, each where it leaves least room."""
+    """Pack clusters into groups within the size limit, largest first, each into the fullest group in which it fits."""
     groups: list[frozenset[int]] = []
     for cluster in sorted(clusters, key=lambda one: (-scope.size(one), sorted(one))):
         fitting = [at for at, group in enumerate(groups) if scope.size(group | cluster) <= limit]

@@ -1,7 +1,7 @@
-"""Rows of a fleet -> one number each, equal in any batch where the answer cannot tell two rows apart.
+"""Compute a 64-bit digest per row, equal across batches for rows that must get the same answer.
 
-In: packs, and batches in the normal form. Out: 64-bit digests. What one would get wrong: names, the order of nodes and facts that nothing
-reads make no difference; nor does the name of a domain that all nodes share, where clauses only ask whether they do.
+The digest ignores names, node order and facts that nothing reads. It also ignores a value that all nodes share, such as their domain, if
+clauses test only whether they share it.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from supportable.policy.versions import fields_of_assumptions
 
 
 class Marking:
-    """Knows which facts an answer by these packs can rest on, or name."""
+    """Computes row digests from the facts that an answer under these packs can depend on or mention."""
 
     def __init__(self, packs: Sequence[Pack], topics: Collection[str] = ()) -> None:
         packs = [with_topics(pack, topics) for pack in packs]
@@ -39,11 +39,11 @@ class Marking:
         compared: set[str] = set()
         for pack in packs:
             for clause in pack.clauses:
-                # Such a clause fails, and so names the values, only where they differ.
+                # A `same` clause fails, and so mentions the values, only if they differ.
                 ways = clause.requires.parts if isinstance(clause.requires, AnyOf) else (clause.requires,)
                 own = {way.field for way in ways if isinstance(way, Same)}
                 rest = AnyOf(tuple(way for way in ways if way is not None and not isinstance(way, Same)))
-                # Nor does it need the values to know whether it applies.
+                # Whether it applies does not depend on the actual values either.
                 asked = Counter(one.field for one in walk(clause.applies) if isinstance(one, Same)) if clause.applies else Counter()
                 exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - asked)}
                 exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - own
@@ -54,7 +54,7 @@ class Marking:
         self._columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:
-        """Return the number of each row."""
+        """Return the digest of each row."""
         import numpy
         import pyarrow
 
@@ -63,7 +63,7 @@ class Marking:
             if name in self._columns:
                 sums += _digests(name, column)
             elif name in FIELDS and implies_cluster(name):
-                # That there is such a fact tells a cluster from a machine.
+                # The mere presence of such a fact distinguishes a cluster from a machine.
                 sums += column.is_valid().to_numpy(zero_copy_only=False) * numpy.uint64(_digest(name, None))
             elif name in LISTINGS and pyarrow.types.is_nested(column.type):
                 sums += self._of_items(name, column) + _digests(name, column.is_valid())
@@ -83,7 +83,7 @@ class Marking:
             if name in self._compared:
                 digests[_shared(digests, parents, len(column))] = _digest(name, None)
             own += digests
-        # Stirred (SplitMix64) before they are added up, or two nodes could swap a fact unnoticed.
+        # Mix each item's digest (SplitMix64) before summing, or two nodes could swap a fact unnoticed.
         for shift, factor in ((30, 0xBF58476D1CE4E5B9), (27, 0x94D049BB133111EB), (31, 1)):
             own = (own ^ (own >> numpy.uint64(shift))) * numpy.uint64(factor)
         numpy.add.at(sums, parents, own)

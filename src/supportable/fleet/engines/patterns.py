@@ -1,10 +1,9 @@
-"""Undecided rows that no clause can tell apart, and the facts that decide them.
+"""Group undecided rows into patterns that no clause can distinguish, and find the facts that would decide them.
 
-In: batches in the normal form of a fleet, and what an engine found of their rows. Out: for each undecided row the number of its
-pattern; then, for all patterns at once, which fields decide them alone, and for the most frequent a smallest set of facts that does.
+Single deciding fields are found for all patterns at once, and a smallest deciding set for the most frequent ones.
 
-Only the clauses that are open and could still lower the level count for a pattern: for each fact they read its class (`policy/classes.py`),
-for each listing how many items there are, in their order. Names of items are no part of it, and are put back at the end.
+A pattern depends only on the open clauses that could still lower the level: the class of each fact that they read (`policy/classes.py`),
+and the number and order of each listing's items. Item names are not part of it, and are restored at the end.
 """
 
 from __future__ import annotations
@@ -34,17 +33,17 @@ from supportable.verdict.deciding import domains
 from supportable.verdict.undecided import Remainders, search_for
 
 PATTERNS_AT_MOST = 100_000
-"""Patterns of which a row is kept; what is undecided beyond them is counted and not looked into."""
+"""The number of patterns for which an example row is stored. Further undecided rows are only counted."""
 
 TESTS_AT_MOST = 1_000
-"""How many values of facts are tried for one pattern before its search is given up."""
+"""The number of values tried for one pattern before its search is abandoned."""
 
 Slots = tuple[tuple[str, int | str | None], ...]
-"""Facts that decide a pattern: a field, and the place of its item in the row (or its name, where it is none of the row's)."""
+"""Facts that decide a pattern: each a field and its item's index in the row, or the item's name if it is not in the row."""
 
 
 class Alone(NamedTuple):
-    """How many undecided rows each field decides alone, whatever it turns out to be; and for how many that was worked out."""
+    """The number of undecided rows that each field decides by itself, whatever its value, and the number of rows examined."""
 
     fields: Counter[str]
     rows: int
@@ -69,7 +68,7 @@ class _Read(NamedTuple):
 
 
 class Undecided:
-    """Collects the undecided rows of a fleet by what decides them."""
+    """Collects the undecided rows of a fleet by pattern."""
 
     def __init__(self, packs: Sequence[Compiled], made: MomentTables, engine: Callable[[MomentTables], Callable[[Any], Masks]]) -> None:
         self.packs, self.made, self.engine = list(packs), made, engine
@@ -92,7 +91,7 @@ class Undecided:
         self._read: dict[bytes, _Read] = {}
 
     def note(self, batch: Any, masks: Masks, ends: Ends) -> NDArray[np.int32]:
-        """Return the number of the pattern of each row: -1 for a decided one, -2 for one of a pattern beyond those that are kept."""
+        """Return each row's pattern number: -1 if the row is decided, -2 if its pattern is beyond the storage limit."""
         found = np.full(batch.num_rows, -1, np.int32)
         rows = np.flatnonzero(ends.speaks & ~ends.decided)
         if not len(rows):
@@ -116,14 +115,14 @@ class Undecided:
         return found
 
     def _open(self, masks: Masks, ends: Ends, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
-        """Return one flag a row and clause: it is open, and could lower the level (or be the first that applies)."""
+        """Return a flag per row and clause: the clause is open and could lower the level, or could be the first that applies."""
         applies = ends.applies[rows, None]
         words = np.where(ends.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
         flags = np.unpackbits(np.ascontiguousarray(words.T).view(np.uint8), axis=1, bitorder="little")[:, : len(self.caps)]
         return flags & (~applies | (self.caps[None, :] < ends.best[rows, None])).astype(np.uint8)
 
     def _patterns(self, batch: Any, flags: NDArray[np.uint8]) -> list[tuple[bytes, bytes]]:
-        """Return for each row its open clauses, and what it is told apart by from other rows."""
+        """Return each row's open clauses and its pattern."""
         count = batch.num_rows
         columns = {name: batch.column(name) for name in batch.schema.names}
         whole = _stacked(_codes(columns, self.whole, count), count)
@@ -154,7 +153,7 @@ class Undecided:
         return [one for one in self.same if FIELDS[one].listing == listing]
 
     def _item_codes(self, columns: Mapping[str, Any], listing: str, count: int) -> tuple[NDArray[np.uint32], list[int], list[bytes]]:
-        """Return the codes of all items, where those of each row start, and how many there are and whether they are all."""
+        """Return the codes of all items, each row's offset into them, and each row's item count and completeness."""
         items = items_of(columns, count, listing)
         total = int(items.counts.sum())
         codes = _codes(items.columns, self.items[listing], total)
@@ -169,12 +168,12 @@ class Undecided:
         return pa.Table.from_batches(self._kept).combine_chunks()
 
     def noted(self) -> Iterator[Pattern]:
-        """Yield the patterns by their numbers, for another to `add` them."""
+        """Yield the patterns in order, for passing to `add` on another instance."""
         rows = (row for part in self._kept for row in part.to_pylist())
         yield from map(Pattern, self.numbers, self.open, self.counts, rows)
 
     def add(self, noted: Sequence[Pattern], schema: Any) -> None:
-        """Take patterns that were noted elsewhere and are not known here; `schema` is that of their rows."""
+        """Add new patterns that were collected elsewhere; `schema` describes their example rows."""
         for one in noted:
             self.numbers[one.pattern] = len(self.counts)
             self.counts.append(one.rows)
@@ -185,9 +184,9 @@ class Undecided:
             self._kept.append(pa.RecordBatch.from_pylist([dict(one.example) for one in noted], schema))
 
     def alone(self) -> Alone:
-        """Return how many rows each field decides alone: known for every item it is unknown of, and whatever it is.
+        """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
 
-        A listing stands for knowing that it is complete. Every value that clauses can tell apart is tried on all patterns at once.
+        For a listing, the fact is that it is complete. Each value that clauses can distinguish is tried on all patterns at once.
         """
         found: Counter[str] = Counter()
         if not self.counts:
@@ -195,7 +194,7 @@ class Undecided:
         rows, counts = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
         remainders: Remainders = {}
         is_settled = self._settling(rows)
-        # A single node of which nothing is known can settle a clause on "every node" already.
+        # A single unknown node can already decide a clause about every node.
         still_open = ~is_settled(rows.filled(np.arange(len(counts))))
         for field in (*self.fields, *self.listings):
             reading = np.array([field in self._read[open_].fields for open_ in self.open], bool)
@@ -204,14 +203,14 @@ class Undecided:
                 if len(left):
                     left = left[is_settled(rows.filled(left, field, value))]
             if field in LISTINGS or FIELDS[field].listing is not None:
-                # All items had the same value so far; the search tries them one by one.
+                # So far all items were given the same value; the search varies them individually.
                 left = np.array([one for one in left.tolist() if self._decides(one, field, remainders)], np.intp)
             if len(left):
                 found[field] += int(counts[left].sum())
         return Alone(found, int(counts.sum()))
 
     def _settling(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
-        """Return which rows of a batch are decided as far as the documents go, as `verdict/deciding.py` has it: in both readings."""
+        """Return a test for the rows that are decided under both readings of the documents, as in `verdict/deciding.py`."""
         ways: tuple[list[Pack], list[Pack]] = ([], [])
         for pack in (one.pack for one in self.packs):
             requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
@@ -244,16 +243,16 @@ class Undecided:
         raise IndexError(number)
 
     def search(self, at_most: int) -> dict[int, Slots]:
-        """Return what decides the patterns that most rows have, at most so many; each takes up to some tenths of a second."""
+        """Find deciding facts for the `at_most` most frequent patterns; each can take a few tenths of a second."""
         names = list(self.numbers)
-        # Of patterns that are as frequent, the same are searched in whatever order the rows came.
+        # Break ties by pattern, so that the choice does not depend on row order.
         order = sorted(range(len(names)), key=lambda number: (-self.counts[number], names[number]))[:at_most]
         remainders: Remainders = {}
         found = {number: self._slots(number, remainders) for number in order}
         return {number: slots for number, slots in found.items() if slots is not None}
 
     def _slots(self, number: int, remainders: Remainders) -> Slots | None:
-        """Return what decides one pattern, `None` where that takes too long to find out."""
+        """Return the facts that decide one pattern, or `None` if the search takes too long."""
         row = self._row(number)
         called = item_names(row, self.listings)
 
@@ -268,12 +267,12 @@ class Undecided:
 
 
 def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, list[str]]:
-    """Return what the items of each listing of a row are called, as `fleet/rows.py` calls them."""
+    """Return the item names of each listing of a row, as `fleet/rows.py` assigns them."""
     return {name: [str(one.get("name") or f"({at + 1})") for at, one in enumerate(row.get(name) or ())] for name in listings}
 
 
 def said(slots: Slots, called: Mapping[str, Sequence[str]]) -> list[str]:
-    """Return facts as they are named to a person, for a row whose items are called so."""
+    """Format deciding facts for display, using a row's item names."""
     return [
         field if item is None else f"{field} of {called[FIELDS[field].listing or ''][item] if isinstance(item, int) else item}"
         for field, item in slots
@@ -292,7 +291,7 @@ def _stacked(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
 
 
 def first_met(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray[np.uint32]:
-    """Return the numbers of values in the order in which a row meets them; 0 and 1 (unknown and absent) stay."""
+    """Renumber values by first appearance within each row; 0 (unknown) and 1 (absent) are unchanged."""
     made = np.empty_like(numbers)
     at = 0
     for count in counts.tolist():

@@ -1,7 +1,7 @@
-"""Layers of lookup tables run over an Arrow batch: codes, then words of bits, for rows and for the items of their listings.
+"""Run layers of lookup tables over a normalised Arrow batch, producing the bit words of every formula for each row.
 
-In: a batch in the normal form of a fleet. Out: the words of every formula, one row a deployment. A list that is NULL, empty,
-partial or complete is four different things here: the bits of an empty listing are never those of "and" over nothing.
+NULL, empty, partial and complete lists are four different cases. In particular, an empty listing does not simply get the bits of an empty
+conjunction.
 """
 
 from __future__ import annotations
@@ -60,7 +60,7 @@ class Items(NamedTuple):
 
 
 class Run:
-    """One batch: its columns by name, and what was found for its listings."""
+    """The evaluation of one batch: its columns by name, and cached results for its listings."""
 
     def __init__(self, columns: Mapping[str, Any], rows: int, coders: Mapping[str, Coder], below: Mapping[str, ItemLayer]) -> None:
         self.columns = columns
@@ -107,7 +107,7 @@ class Run:
     def _slot(self, listing: str, slot: int) -> Codes:
         if listing not in self._bits:
             words = self._item_words(listing)
-            # The bytes of the words, one row of `bits` a byte: what is not false, and what is true.
+            # Transpose to one row per byte: first the "not false" bits, then the "true" bits.
             octets = np.ascontiguousarray(words.view(np.uint8).reshape(self.rows, words.shape[1] * 8).T)
             self._bits[listing] = octets[: len(octets) // 2], octets[len(octets) // 2 :]
         not_false, true = self._bits[listing]
@@ -116,7 +116,7 @@ class Run:
         return found
 
     def _item_words(self, listing: str) -> Words:
-        """Return the words of every row: the "and" over its items, then what completeness and emptiness make of it."""
+        """Return each row's words: the conjunction over its items, adjusted for incomplete and empty lists."""
         layer, if_empty = self.below[listing]
         items = self.items(listing)
         count = int(items.counts.sum())
@@ -137,7 +137,7 @@ class Run:
             for word in range(2 * layer.words):
                 found[items.filled, word] = np.bitwise_and.reduceat(np.ascontiguousarray(each[:, word]), starts)
         partial = items.complete == 0
-        # An item nobody listed yet may be anything: nothing is true, and an empty list is not false either.
+        # An unlisted item could be anything, so nothing is true, and for an empty list nothing is false either.
         found[partial, layer.words :] = 0
         found[partial & (items.counts == 0), : layer.words] = ~np.uint64(0)
         return found
@@ -153,7 +153,7 @@ class Run:
             greatest = np.maximum.reduceat(numbers, starts)
             is_unknown = numbers == 0
             others = np.repeat(greatest, items.counts[filled]) != numbers
-            # Two bits an item, joined over the items of a row in one pass.
+            # Two bits per item, combined over each row's items in one pass.
             marks = (others & ~is_unknown).view(np.uint8) | (is_unknown.view(np.uint8) << 1)
             joined = np.bitwise_or.reduceat(marks, starts)
             differ[filled], unknown[filled] = (joined & 1) == 1, joined >= 2
@@ -214,7 +214,7 @@ def _places(inputs: tuple[int, ...], strides: tuple[int, ...], codes: list[Codes
 
 
 def _looked_up(layer: Layer, codes: list[Codes], rows: int) -> Words:
-    """Return the "and" of what every group's table says, block by block so that a block stays in the cache."""
+    """Return the conjunction of all groups' table entries, in blocks small enough to stay in the CPU cache."""
     found = np.empty((rows, 2 * layer.words), np.uint64)
     found[:] = layer.constant
     room = np.empty((min(rows, BLOCK_ROWS), 2 * layer.words), np.uint64)

@@ -1,7 +1,6 @@
-"""A joined pack over batches: one pass, and the level of every row at every moment.
+"""Evaluate a merged pack (`fleet/snapshots.py`) in one pass, and derive each row's level at every moment.
 
-In: a `Joined` pack (`fleet/snapshots.py`) and batches in the normal form of a fleet. Out: `Masks` of all clauses, and for each moment
-the `Ends` of every row; `Patterns` counts rows that are alike, so that a report costs what there are different rows, not rows.
+`Patterns` counts identical rows, so the cost of a report depends on the number of distinct rows.
 """
 
 from __future__ import annotations
@@ -29,7 +28,7 @@ STATES = (
     (Level.LIMITED, Level.FULL),
     None,
 )
-"""What a row can be at a moment: its worst and its best level, equal when it is decided; `None` where nothing is said of it."""
+"""The possible states of a row: its worst and best level, equal if decided, or `None` if no policy covers it."""
 
 _STATE_OF = np.full((3, 3), SILENT, np.uint8)
 for _number, _ends in enumerate(STATES):
@@ -39,14 +38,14 @@ ROWS_AT_ONCE = 200_000
 
 
 class Moment(NamedTuple):
-    """The clauses in force, and for each rank of the levels those that cap there or lower."""
+    """The clauses in effect and, for each level rank, those that cap the level at that rank or lower."""
 
     clauses: Words
     ranks: tuple[tuple[int, Words], ...]
 
 
 class MomentTables(NamedTuple):
-    """A joined pack compiled; it can be pickled."""
+    """A compiled merged pack; it can be pickled."""
 
     joined: Joined
     tables: Tables
@@ -54,7 +53,7 @@ class MomentTables(NamedTuple):
 
 
 class Ends(NamedTuple):
-    """Of every row: whether a requirement surely applies, whether the documents say anything, its worst and best level as numbers."""
+    """For each row: whether a requirement definitely applies, whether any may apply, and the worst and best level as numbers."""
 
     applies: NDArray[np.bool_]
     speaks: NDArray[np.bool_]
@@ -81,7 +80,7 @@ def compile_moments(joined: Joined) -> MomentTables:
 
 
 def ends_at(moment: Moment, masks: Masks) -> Ends:
-    """Return the ends of every row at one moment."""
+    """Return the range of levels of every row at one moment."""
     worst = masks.failed | masks.unknown
     failed, open_, literal = (2 - highest(moment.ranks, mask).astype(np.int8) for mask in (masks.failed, worst, worst | masks.harmless))
     applies = np.logical_or.reduce(masks.surely & moment.clauses[:, None], axis=0)
@@ -89,14 +88,14 @@ def ends_at(moment: Moment, masks: Masks) -> Ends:
 
 
 def states_of(ends: Ends) -> NDArray[np.uint8]:
-    """Return the place of each row's state among `STATES`."""
+    """Return the index of each row's state in `STATES`."""
     return np.where(ends.speaks, _STATE_OF[ends.worst, ends.best], np.uint8(SILENT))
 
 
 def named_clauses(made: MomentTables, moment: Moment, mask: Words) -> Any:
-    """Return the ids of the clauses of a moment that a mask names, a list a row in the order of the packs, as an Arrow array."""
+    """Return an Arrow array with each row's list of the clause ids in a mask at one moment, in pack order."""
     words = mask & moment.clauses[:, None]
-    # Each different list is made once.
+    # Build each distinct list only once.
     codes, firsts = alike([pa.array(np.ascontiguousarray(word)) for word in words], words.shape[1])
     kept = np.ascontiguousarray(words[:, firsts].T)
     bits = np.unpackbits(kept.view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
@@ -110,7 +109,7 @@ def named_clauses(made: MomentTables, moment: Moment, mask: Words) -> Any:
 
 
 class Patterns:
-    """Counts rows that are alike in some columns: how many there are, and the key of the first."""
+    """Counts the rows that are equal in some columns, and keeps the key of the first of each."""
 
     def __init__(self, names: Sequence[str]) -> None:
         self.names = list(names)
@@ -137,7 +136,7 @@ class Patterns:
         self._parts, self._rows = [], 0
 
     def table(self) -> Any:
-        """Return what was counted: the columns, `count` and `key`, in the order in which they first came; `None` when no row came."""
+        """Return the columns with `count` and `key`, in order of first appearance, or `None` if there were no rows."""
         if self._parts:
             self._fold()
         return self._whole

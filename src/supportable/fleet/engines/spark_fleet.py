@@ -1,8 +1,6 @@
-"""Spark judges a fleet by the lookup tables: every executor runs the very tables that one machine runs.
+"""Evaluate a normalised data frame on Spark, with every executor running the same lookup tables as the local engine.
 
-In: a data frame in the normal form of `fleet/rows.py`, and an `IssuerJudge` for each issuer. Out: a data frame of the rows
-(`issuers.ROWS`), and what is counted, added up by Spark and put into the judges. The Python of the executors needs
-`supportable[fleet]`; only pickled tables are sent to them. The rows of a frame have no order.
+Only pickled tables are sent, so the executors need `supportable[fleet]` installed. The rows of a data frame are unordered.
 """
 
 from __future__ import annotations
@@ -39,24 +37,24 @@ except ImportError:
 ROWS_AT_ONCE = 1 << 16
 _SETTINGS = {"spark.sql.execution.arrow.maxRecordsPerBatch": str(ROWS_AT_ONCE), "spark.sql.session.timeZone": "UTC"}
 FORMATS = {".parquet": "parquet", ".csv": "csv", ".jsonl": "json", ".ndjson": "json"}
-"""What Spark writes, by the ending of the folder."""
+"""Spark's output format for each folder extension."""
 
 
 def read_frame(session: SparkSession, where: str) -> DataFrame:
-    """Return the Parquet files at an address that Spark knows (a path, `s3a://...`, `hdfs://...`), which are in the normal form."""
+    """Read normalised Parquet from any location that Spark supports (a path, `s3a://...`, `hdfs://...`)."""
     with explain_errors(where):
         return session.read.parquet(where)
 
 
 def frame_of(session: SparkSession, table: Any) -> DataFrame:
-    """Return an Arrow table as a data frame: it is sent from this machine, so it has to fit into its memory."""
+    """Send an Arrow table to Spark as a data frame; it must fit in this machine's memory."""
     with explain_errors("the table"):
-        # Of a table in several batches the Connect server of Spark 4.0.0 keeps the first alone, and says nothing.
+        # The Connect server of Spark 4.0.0 silently keeps only the first batch of a table.
         return session.createDataFrame(table.combine_chunks())
 
 
 def batches_of(frame: DataFrame, place: str) -> Iterator[Any]:
-    """Yield the rows of a frame as Arrow batches on this machine, which holds one compressed part of it at a time."""
+    """Stream the rows of a frame to this machine as Arrow batches, holding one compressed partition at a time."""
     import pyarrow
 
     with explain_errors(place):
@@ -67,7 +65,7 @@ def batches_of(frame: DataFrame, place: str) -> Iterator[Any]:
 
 
 def _packed(batches: Iterable[Any]) -> Iterator[Any]:
-    """Yield each batch as one cell: Spark hands out rows one by one, and Arrow only all at once."""
+    """Pack each batch into one cell, because Spark can stream rows but can return Arrow data only all at once."""
     import pyarrow
 
     for batch in batches:
@@ -78,20 +76,20 @@ def _packed(batches: Iterable[Any]) -> Iterator[Any]:
 
 
 def _numbered(frame: DataFrame, names: Sequence[str]) -> DataFrame:
-    """Return these columns under numbers, for over Spark Connect a dot in a name is read as a member of a struct."""
+    """Select these columns under numbered names, because Spark Connect reads a dot in a name as struct access."""
     return frame.select([SPARK.identifier(name) for name in names]).toDF(*(f"c{place}" for place in range(len(names))))
 
 
 def count_frame(
     session: SparkSession, frame: DataFrame, judges: Sequence[IssuerJudge], place: str = "the inventory", search: bool = True
 ) -> list[Counted]:
-    """Judge every row of a frame; return what each judge would have counted, and give it the patterns of what is undecided."""
+    """Evaluate every row of a frame, return each judge's counts, and load the undecided patterns into the judges."""
     counted = _mapped(session, frame, judges, place, COUNTS, _counting)
     with explain_errors(place):
         sums = f.sum("count").alias("count"), f.min_by("example", "key").alias("example"), f.min("key").alias("key")
         summed = counted.groupBy(*ALIKE).agg(*sums)
         place_of = f.row_number().over(Window.partitionBy("issuer", "what").orderBy(f.desc("count"), "pattern"))
-        # A judge keeps so many patterns; more would not fit into this machine.
+        # Limit the patterns to as many as a judge stores; more might not fit in this machine's memory.
         bounded = summed.withColumn("place", place_of).where((f.col("what") != "pattern") | (f.col("place") <= PATTERNS_AT_MOST))
         found, schema = bounded.select(COUNTS.names).toArrow(), derived_schema(to_arrow_schema(frame.schema))
     return [take_counts(judge, found, schema, search) for judge in judges]
@@ -104,9 +102,9 @@ def rows_frame(
     decided_by: Sequence[Mapping[int, Slots]],
     place: str = "the inventory",
 ) -> DataFrame:
-    """Return the data frame of the rows of the table, a row a deployment and issuer.
+    """Return the result table as a data frame, with one row per deployment and issuer.
 
-    `decided_by` is what `Undecided.search` of each judge found, after `count_frame`.
+    `decided_by` holds each judge's result of `Undecided.search`, called after `count_frame`.
     """
     named = {}
     for judge, found in zip(judges, decided_by, strict=True):
@@ -123,7 +121,7 @@ def _mapped(
     schema: Any,
     work: Callable[[list[IssuerJudge], Iterable[Any]], Iterator[Any]],
 ) -> DataFrame:
-    """Return what `work` makes of each part of the frame."""
+    """Apply `work` to each partition of the frame."""
     with explain_errors(place):
         found = to_arrow_schema(frame.schema)
         columns_of(found, place)
@@ -142,7 +140,7 @@ def _mapped(
         def run(batches: Iterable[Any]) -> Iterator[Any]:
             if version("supportable") != ours:
                 raise EngineError(f"an executor has supportable {version('supportable')}, but this machine has {ours}")
-            # An executor knows only the fields and topics that ship.
+            # An executor knows only the built-in fields and topics.
             vocabulary.add(vocabularies)
             yield from work(_judges(sent), (with_derived(_checked(batch.rename_columns(names))) for batch in batches))
 
@@ -150,8 +148,8 @@ def _mapped(
 
 
 def _judges(sent: bytes) -> list[IssuerJudge]:
-    parts = pickle.loads(sent)  # noqa: S301 - from the program that asked, over Spark's own channel, as is this function
-    # The packs themselves are only asked for what decides a row, and that is searched by the program that asked.
+    parts = pickle.loads(sent)  # noqa: S301 - sent by the driver over Spark's own channel, like this function
+    # The packs are needed only to search for deciding facts, which the driver does.
     return [IssuerJudge(issuer, (), groups, made=made) for issuer, groups, made in parts]
 
 
@@ -179,7 +177,7 @@ def _judging(named: Mapping[str, Mapping[bytes, Slots]], judges: list[IssuerJudg
 
 
 def format_of(out: str) -> str:
-    """Return the format in which an output is written, by its ending; raise `UsageError` for one that nobody knows."""
+    """Return the output format for an extension; raise `UsageError` if it is not supported."""
     found = FORMATS.get(Path(urlsplit(out).path).suffix.lower())
     if found is None:
         raise UsageError(f"cannot tell the format of `{out}` from its extension", None, f"supported extensions: {', '.join(FORMATS)}")
@@ -187,14 +185,14 @@ def format_of(out: str) -> str:
 
 
 def refuse_existing(session: SparkSession, out: str) -> None:
-    """Raise `EngineError` if an output is there already; asked before the work, and again when it is written."""
+    """Raise `EngineError` if the output already exists. Called before the work starts, and again before writing."""
     files = _files_of(session, out)
     if files is not None:
         with explain_errors(out):
             there = files[0].exists(files[1](out))
     else:
         try:
-            # Spark looks whether a path is there when it is asked what columns it has, and reads nothing.
+            # Asking for the schema makes Spark check that the path exists, without reading it.
             there = bool(session.read.text(out).schema)
         except PySparkException:
             there = False
@@ -203,10 +201,9 @@ def refuse_existing(session: SparkSession, out: str) -> None:
 
 
 def write_rows(session: SparkSession, rows: DataFrame, out: str) -> None:
-    """Write rows to a folder that is not there yet, whole or not at all.
+    """Write rows atomically to a new folder, by writing to a sibling folder and renaming it.
 
-    `out` is an address that Spark knows. Rows go to a folder beside it, which is then renamed. Over Spark Connect nobody can rename:
-    there Spark writes to `out` itself, and marks it with a file `_SUCCESS` when it is whole.
+    Spark Connect cannot rename, so there Spark writes to `out` directly and adds a `_SUCCESS` file when it is complete.
     """
     kind = format_of(out)
     files = _files_of(session, out)
@@ -229,7 +226,7 @@ def write_rows(session: SparkSession, rows: DataFrame, out: str) -> None:
 
 
 def _files_of(session: SparkSession, out: str) -> Any:
-    """Return the file system of an address, and what makes a path of it; `None` over Spark Connect, which does not offer them."""
+    """Return the Hadoop file system for a location and its path constructor, or `None` over Spark Connect."""
     java: Any = getattr(session, "_jvm", None)
     if java is None:
         return None
@@ -245,7 +242,7 @@ def _save(rows: DataFrame, kind: str, out: str) -> None:
     elif kind == "json":
         writer.option("ignoreNullFields", "false").json(out)
     else:
-        # As in the tables that one machine writes: a list is one text, an empty one is `""`, and nothing at all is NULL.
+        # Match the local CSV output: a list is one string, an empty list is `""`, and NULL is an empty cell.
         lists = {one.name for one in ROWS if one.type != ROWS.field(KEY).type}
         joined = [f.when(f.col(one).isNotNull(), f.concat_ws(";", one)).alias(one) if one in lists else f.col(one) for one in ROWS.names]
         plain = rows.select(joined).write.mode("error").option("header", "true").option("emptyValue", '""').option("escape", '"')

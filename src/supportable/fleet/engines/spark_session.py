@@ -1,7 +1,7 @@
-"""Sessions of Spark: on this machine, of a cluster, or over Spark Connect; and what went wrong there, in one sentence.
+"""Create local, cluster and Spark Connect sessions, and reduce Spark's errors to one sentence.
 
-In: an address. Out: a session. What one would get wrong: Spark itself waits for minutes where nobody listens, so an address is tried first;
-and a session of a program belongs to it, so `session_of` gives back the one that is there.
+Spark waits for minutes on an address where nothing listens, so the address is probed first. An existing session belongs to the calling
+program, so `session_of` returns it.
 """
 
 from __future__ import annotations
@@ -34,9 +34,9 @@ _NO_JAVA = "install Java 17 or later (Debian: `default-jre-headless`), or use `-
 def session_of(
     master: str | None = None, remote: str | None = None, settings: Mapping[str, str] | None = None, quiet: bool = False
 ) -> SparkSession:
-    """Return the session of a Spark Connect address (`sc://host:port`), or one of `master`; without both, of this machine alone.
+    """Return a session for a Spark Connect address (`sc://host:port`) or a `master`; the default is this machine.
 
-    `settings` are for a session that is not there yet. `quiet` keeps Spark's own log from standard error, for as long as its Java runs.
+    `settings` are for a new session. `quiet` hides Spark's log from standard error for as long as its JVM runs.
     """
     if remote is not None and not remote.startswith(("sc://", "local")):
         raise UsageError(f"`{remote}` is not the address of a Spark Connect server", None, "use the form sc://HOST:PORT")
@@ -49,7 +49,7 @@ def session_of(
     with explain_errors(where), _calm(quiet):
         _answering(where)
         if is_here(where):
-            # Spark would start whatever `python3` is on the path, which need not have our libraries.
+            # Otherwise Spark starts the first `python3` on the path, which may lack the required libraries.
             os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
         builder = SparkSession.builder.appName("supportable").config("spark.sql.shuffle.partitions", "8" if is_here(where) else "200")
         # `builder` is a property that makes a new builder each time in some versions and not in others.
@@ -60,12 +60,12 @@ def session_of(
 
 
 def is_here(where: str) -> bool:
-    """Tell whether a master runs on this machine alone, and reads and writes its files."""
+    """Whether a master runs only on this machine and uses its file system."""
     return where.startswith("local")
 
 
 def _answering(where: str) -> None:
-    """Raise `EngineError` if nobody answers at an address that names host and port."""
+    """Raise `EngineError` if nothing responds at an address with a host and port."""
     scheme, _, rest = where.partition("://")
     addresses = [rest.partition("/")[0] if ":" in rest else f"{rest.partition('/')[0]}:15002"] if scheme == "sc" else rest.split(",")
     if scheme in ("sc", "spark"):
@@ -103,7 +103,7 @@ def _answering_connect(where: str) -> None:
 
 @contextmanager
 def _calm(quiet: bool) -> Iterator[None]:
-    """Keep what Spark says while it starts from standard error; its Java keeps the standard error that it starts with."""
+    """Discard standard error while Spark starts; its JVM keeps the standard error that it starts with."""
     if not quiet:
         yield
         return
@@ -120,14 +120,14 @@ def _calm(quiet: bool) -> Iterator[None]:
 
 @contextmanager
 def explain_errors(place: str) -> Iterator[None]:
-    """Say in one sentence what Spark could not do."""
+    """Convert Spark's errors into a one-sentence `EngineError`."""
     try:
         with warnings.catch_warnings():
-            # Of pandas, which Spark looks at wherever Arrow is used, and which is not used here.
+            # Spark warns about pandas whenever Arrow is used, although pandas is not used here.
             warnings.simplefilter("ignore")
             yield
     except ImportError as error:
-        # `PySparkImportError` is one, too.
+        # This includes `PySparkImportError`.
         raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", None, "`pip install 'supportable[spark]'`") from None
     except (PySparkException, Py4JError) as error:
         text = str(error)
@@ -150,7 +150,7 @@ _JAVA_CLASS = re.compile(r"^(?:Caused by: |: )?(?:[a-z]\w*\.)+[A-Z][\w$]*: ")
 
 
 def sentence_of(text: str) -> str:
-    """Return the one line of what Spark raised that a person can use: neither the plan of the query nor stacks of Python or Java.
+    """Extract the useful line from a Spark error, without the query plan and the Python and Java stack traces.
 
     >>> sentence_of("[PATH_ALREADY_EXISTS] Path file:/tmp/a exists. SQLSTATE: 42K04;\\n'Write a\\n")
     'Path file:/tmp/a exists.'

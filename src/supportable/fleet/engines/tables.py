@@ -1,12 +1,11 @@
-"""A pack as lookup tables, run over Arrow batches: outcomes of all clauses and the ends of the verdict, for every row.
+"""Compile a pack into lookup tables and run them over normalised Arrow batches.
 
-In: batches in the normal form of a fleet (`fleet/rows.py`). Out: batches with the key, whether a requirement surely applies,
-the ranks of three tiers (as `policy/compile.Outcomes`), and four masks of clauses (`failed`, `unknown`, `harmless`,
-`not-applicable`) in 64-bit words. A bit stands for a clause in the order of `Tables.clauses`, which is not the pack's:
-requirements stand first. The masks are the stored form; `outcomes_of` and `clause_ids` expand them.
+Each result row has the key, whether a requirement definitely applies, three tier ranks (as in `policy/compile.Outcomes`), and four clause
+masks (`failed`, `unknown`, `harmless`, `not-applicable`) in 64-bit words. Bits follow the order of `Tables.clauses`, which puts
+requirements first and so differs from pack order. `outcomes_of` and `clause_ids` expand the masks.
 
-Facts become class codes, conditions become tables over codes (`fleet/engines/lookup.py`, `fleet/engines/run_tables.py`). Exact for three
-values; checked against the compiled and the reference evaluator, which it never asks.
+Facts become class codes, and conditions become tables over the codes (`lookup.py`, `run_tables.py`). The result is exact in three-valued
+logic. It is tested against the compiled and the reference evaluator, and calls neither.
 """
 
 from __future__ import annotations
@@ -43,10 +42,10 @@ _HOLDS = 2
 
 
 class Tables(NamedTuple):
-    """A pack compiled; it can be pickled.
+    """A compiled pack; it can be pickled.
 
-    `clauses` are the ids in the order of the bits, `order` their places in the pack, `columns` what a batch is read for.
-    The words of `layer` are first those of `applies`, then those of `requires`, each with one bit a clause.
+    `clauses` holds the ids in bit order, `order` their indices in the pack, and `columns` the columns to read. The words of `layer` are
+    those of `applies` followed by those of `requires`, with one bit per clause.
     """
 
     pack: Pack
@@ -102,7 +101,7 @@ def compile_tables(pack: Pack) -> Tables:
 
 
 def _in_bit_order(pack: Pack) -> list[int]:
-    """Requirements first, the lowest caps before the others, then recommendations: so the words of `requires` are few."""
+    """Order requirements first, lowest cap first, then recommendations, so that `requires` needs few words."""
     kinds = {"requirement": 0, "recommendation": 1}
     return sorted(
         range(len(pack.clauses)), key=lambda place: (kinds.get(pack.clauses[place].kind, 2), -_rank(pack, pack.clauses[place]), place)
@@ -170,9 +169,9 @@ def _columns(pack: Pack) -> tuple[str, ...]:
 
 
 class Masks(NamedTuple):
-    """What was found of every row: arrays of 64-bit words, `[words, rows]`, one bit a clause in the order of `Tables.clauses`.
+    """The clause masks of all rows: arrays of 64-bit words of shape `[words, rows]`, with bits in the order of `Tables.clauses`.
 
-    `surely` are the requirements that surely apply; the others are the masks of the results.
+    `surely` marks the requirements that definitely apply; the others are the result masks.
     """
 
     surely: Words
@@ -183,7 +182,7 @@ class Masks(NamedTuple):
 
 
 class Judging:
-    """Tables made ready to run in one thread: it remembers the texts it has met."""
+    """Runs compiled tables in one thread, caching the texts that it has seen."""
 
     def __init__(self, tables: Tables) -> None:
         self.tables = tables
@@ -196,7 +195,7 @@ class Judging:
         return pa.record_batch([keys, *map(pa.array, _results(self.tables, self.masks(batch)))], schema=self.schema)
 
     def masks(self, batch: Anything) -> Masks:
-        """Return what was found of each row of one batch."""
+        """Return the masks for the rows of one batch."""
         tables = self.tables
         columns = {name: batch.column(name) for name in tables.columns if name in batch.schema.names}
         return _masks(tables, Run(columns, batch.num_rows, self.coders, tables.below).words(tables.layer))
@@ -244,18 +243,18 @@ def _results(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
 
 
 def _truth(tables: Tables, found: Words, word: int, total: int) -> tuple[Words, Words]:
-    """Return what is not false and what is true in one word, with formulas that were kept negated turned round."""
+    """Return the "not false" and "true" bits of one word, inverting the formulas that were stored negated."""
     not_false, true = np.ascontiguousarray(found[:, word]), np.ascontiguousarray(found[:, total + word])
     turned = tables.negated[word]
     if not turned:
         return not_false, true
-    # True implies not false, so both bits differ from each other exactly where the truth is unknown, which has no opposite.
+    # True implies not false, so the two bits differ exactly where the value is unknown, which negation leaves unchanged.
     swapped = ~(not_false ^ true) & turned
     return not_false ^ swapped, true ^ swapped
 
 
 def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uint8]:
-    """Return the highest rank of which a bit is in the mask, 0 where none is; `ranks` stand lowest first."""
+    """Return the highest rank that has a bit in the mask, or 0 if none has; `ranks` must be in ascending order."""
     found = np.zeros(mask.shape[1], np.uint8)
     for rank, bits in ranks:
         reached = np.zeros(mask.shape[1], np.bool_)
@@ -290,8 +289,7 @@ def iterate(tables: Tables, batches: Iterable[Anything], threads: int = 2) -> It
 
 
 def outcomes_of(tables: Tables, result: Anything) -> NDArray[np.uint8]:
-    """Return the outcomes (numbers of `policy/compile`) of a result: one row a deployment, one column a clause of the pack, in its
-    order."""
+    """Expand a result into `policy/compile` outcome codes: one row per deployment, one column per clause in pack order."""
     found = np.full((result.num_rows, len(tables.clauses)), _HOLDS, np.uint8)
     for mask, code in _CODES.items():
         found[_flags(tables, result, mask)] = code
@@ -301,7 +299,7 @@ def outcomes_of(tables: Tables, result: Anything) -> NDArray[np.uint8]:
 
 
 def clause_ids(tables: Tables, result: Anything, mask: str) -> Anything:
-    """Return the ids of the clauses that a mask names, a list a row, as an Arrow array of lists."""
+    """Return an Arrow array with each row's list of the clause ids in a mask."""
     rows, bits = np.nonzero(_flags(tables, result, mask))
     offsets = np.zeros(result.num_rows + 1, np.int32)
     np.cumsum(np.bincount(rows, minlength=result.num_rows), out=offsets[1:])

@@ -1,4 +1,4 @@
-"""Fills the empty cells of topics in a batch of a fleet: a topic that is not stated is not used, for every engine alike."""
+"""Treat a topic that a row does not state as not used, identically for every engine."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from supportable.fleet.rows import DOUBTS, absent_column, topics_among
 
 
 def with_unused_topics(batch: Any, more: Iterable[str] = ()) -> Any:
-    """Return the batch in which its topics, and `more`, are known not to be used where a row neither states them nor is in doubt."""
+    """Mark the batch's topics, and those in `more`, as not used in rows that neither state them nor list them in `|doubts`."""
     topics = topics_among((*batch.schema.names, *more))
     if not topics:
         return batch

@@ -1,8 +1,7 @@
-"""Cells of one batch in columns: translated once for each different text, compared and merged as whole numbers.
+"""Translate, compare and merge the cells of one batch, a column at a time.
 
-In: Arrow columns as they stand in a source. Out: for each field `Cells`: codes (0 unknown, 1 absent, from 2 on the values), or
-texts with a mask. What one would get wrong: there is no loop over rows here; Python sees each different text of a batch once, and
-texts, versions and whole numbers that nobody translates are taken as they stand, by Arrow.
+A field's `Cells` are either codes (0 unknown, 1 absent, values from 2) or strings with a mask. Nothing loops over rows: Python sees each
+distinct text of a batch once, and Arrow handles untranslated texts, versions and integers directly.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ _INTEGERS_BELOW = 10**12
 
 
 class Cells(NamedTuple):
-    """One field of all rows: `codes` (numpy, whole numbers), or `texts` (Arrow, NULL where unknown) and a mask of where it is absent."""
+    """One field for all rows: `codes` (numpy integers), or `texts` (Arrow, NULL if unknown) with an `absent` mask."""
 
     codes: Any = None
     texts: Any = None
@@ -41,12 +40,12 @@ class Cells(NamedTuple):
 
 
 def kept_as_text(field: str) -> bool:
-    """Tell whether a field is kept as texts: too many different ones for codes that last."""
+    """Whether a field is stored as text because it has too many distinct values for stable codes."""
     return is_name_of_item(field) or field not in FIELDS or FIELDS[field].kind in ("text", "version")
 
 
 class FieldCoder:
-    """The codes of one field, which last for the whole reading: whole numbers are their own codes, others are numbered as they come."""
+    """Assigns codes to one field's values for a whole run. Integers are their own codes; other values are numbered as they occur."""
 
     def __init__(self, field: str) -> None:
         self.kind = FIELDS[field].kind
@@ -79,25 +78,25 @@ class FieldCoder:
 
 
 class Translator:
-    """One column of a mapping at work: remembers what each text came to."""
+    """Applies one column of a mapping, caching the meaning of each text."""
 
     def __init__(self, column: Column, codes: dict[str, FieldCoder], tally: Tally) -> None:
         self.column = column
         self._codes = codes
         self._tally = tally
         self.strange: Any = None
-        """Which rows of the last batch have a text that nobody knows; `None` where none has."""
+        """The rows of the last batch with unrecognised text, or `None` if there are none."""
         self.uncovered: dict[str, Any] = {}
-        """Which rows of the last batch name which system that no pack covers."""
+        """For each operating system that no pack covers, the rows of the last batch that name it."""
         self._forget()
 
     def cells(self, array: Any, place: Place) -> dict[str, Cells]:
-        """Return the cells that a column of one batch gives, by field."""
+        """Translate a column of one batch into cells, by field."""
         import pyarrow
 
         self.strange, self.uncovered = None, {}
         _check_type(array.type, self.column, place)
-        # A column of floating numbers has few different ones where it can be whole numbers at all.
+        # Floating-point columns go through the translator; if they hold integers at all, they have few distinct values.
         if self.column.plain and not (pyarrow.types.is_floating(array.type) or pyarrow.types.is_decimal(array.type)):
             return {self.column.fields[0]: self._plain(array)}
         return self._translated(array)
@@ -139,7 +138,7 @@ class Translator:
         if len(strange):
             counts = numpy.bincount(positions, minlength=len(rows))
             for number in strange:
-                # A value that stands in the dictionary of a column need not stand in this batch.
+                # A value in the column's dictionary need not occur in this batch.
                 if not counts[number]:
                     continue
                 if SYSTEM in self.column.fields and (system := uncovered_system(texts[number])):
@@ -148,7 +147,7 @@ class Translator:
                     self._tally.unknown(self.column.name, " ".join(texts[number].split()), int(counts[number]))
         at = rows[positions]
         if "workload.product" in self.column.fields:
-            # A dash names no application.
+            # A dash means no value, not an unrecognised application.
             strange = strange[[not says_nothing(texts[number]) for number in strange]]
         self.strange = numpy.isin(positions, strange) if len(strange) else None
         found = {}
@@ -194,7 +193,7 @@ class Translator:
         return Cells(None, texts, mask if mask is not None and mask.any() else None)
 
     def _whole(self, numbers: Any, good: Any, shown: Any) -> Cells:
-        """Whole numbers are their own codes; what is none of them is reported."""
+        """Encode integers as their own codes, and report any other values as unrecognised."""
         import pyarrow.compute as pc
 
         self._strange(shown, good)
@@ -211,7 +210,7 @@ class Translator:
 
 
 def text_column(array: Any) -> Any:
-    """Return a column as texts without white space around them, NULL where empty."""
+    """Return a column as trimmed strings, with NULL for empty cells."""
     import pyarrow
     import pyarrow.compute as pc
 
@@ -224,7 +223,7 @@ def text_column(array: Any) -> Any:
 
 
 def texts_together(array: Any, beside: Any) -> Any:
-    """Return the texts of two columns as one: `Linux Red Hat` and `8.10` stand apart in many exports."""
+    """Concatenate two columns, because many exports keep `Linux Red Hat` and `8.10` apart."""
     import pyarrow.compute as pc
 
     first, second = text_column(array), text_column(beside)
@@ -232,14 +231,14 @@ def texts_together(array: Any, beside: Any) -> Any:
 
 
 def texts_or(array: Any, other: Any) -> Any:
-    """Return the texts of a column, and where it is empty those of another."""
+    """Return the text of a column, falling back to another where it is empty."""
     import pyarrow.compute as pc
 
     return pc.coalesce(text_column(array), text_column(other))
 
 
 def filled(array: Any) -> Any:
-    """Return, as a numpy array, where a column has anything in it but white space."""
+    """Return a numpy mask of the cells that contain more than white space."""
     import pyarrow
     import pyarrow.compute as pc
 
@@ -254,7 +253,7 @@ def filled(array: Any) -> Any:
 
 
 def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any]:
-    """Return what several columns say together about one field, and in which rows they disagree, so that it is unknown."""
+    """Merge several columns for one field. Also return the rows in which they disagree, where the field is unknown."""
     import numpy
 
     numbers, texts = _numbers(field, cells)
@@ -264,9 +263,9 @@ def merged(field: str, cells: Sequence[Cells], tally: Tally) -> tuple[Cells, Any
 
 
 def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any = None) -> Cells:
-    """Return what each run of rows says together about one field: unknown where its rows disagree.
+    """Merge each run of rows for one field, which is unknown if the rows disagree.
 
-    `starts` is where runs begin, `keys` are their deployments.
+    `starts` holds the first index of each run, and `keys` its deployment.
     """
     import numpy
 
@@ -295,7 +294,7 @@ def _agreed(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally) -> 
 
 
 def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
-    """Codes of these cells that compare with each other, and the texts they stand for, `None` where the codes are the field's own."""
+    """Return mutually comparable codes for these cells, and the texts that they represent (`None` for the field's own codes)."""
     import numpy
     import pyarrow
 
@@ -304,7 +303,7 @@ def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
     texts = pyarrow.chunked_array([one.texts for one in cells], pyarrow.string()).combine_chunks().dictionary_encode()
     numbers = texts.indices.fill_null(-VALUES_FROM).to_numpy(zero_copy_only=False).astype(numpy.int64) + VALUES_FROM
     if field in FIELDS and FIELDS[field].kind == "version":
-        # `15.01.2375.007` and `15.1.2375.7` agree; the first spelling stays.
+        # `15.01.2375.007` equals `15.1.2375.7`; the first spelling is kept.
         first: dict[object, int] = {}
         same = [first.setdefault(version_key(text), number) for number, text in enumerate(texts.dictionary.to_pylist())]
         lookup = numpy.asarray([UNKNOWN, IS_ABSENT, *(number + VALUES_FROM for number in same)], numpy.int64)
@@ -320,7 +319,7 @@ def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
 
 
 def encoded_column(array: Any) -> Any:
-    """Return a column as its different values, and the place of each cell among them."""
+    """Return a column in dictionary encoding."""
     import pyarrow
 
     if pyarrow.types.is_dictionary(array.type):
@@ -331,7 +330,7 @@ def encoded_column(array: Any) -> Any:
 
 
 def distinct_texts(distinct: Any) -> list[str]:
-    """Return values of any type as a text file would hold them."""
+    """Format values of any type as they would appear in a text file."""
     texts = []
     for value in distinct.to_pylist():
         if isinstance(value, float) and value.is_integer() and abs(value) < _INTEGERS_BELOW:
@@ -346,7 +345,7 @@ def _kept(field: str, text: str) -> str:
 
 
 def _without_secrets(texts: Any) -> Any:
-    """Take passwords, keys and mail addresses out of texts; only those with a mark that both need are looked at."""
+    """Redact passwords, keys and email addresses, inspecting only texts that contain `@`, `=` or `:`."""
     import pyarrow
     import pyarrow.compute as pc
 
@@ -365,7 +364,7 @@ def _where(texts: Any, words: frozenset[str]) -> Any:
 
 
 def _check_type(kind: Any, column: Column, place: Place) -> None:
-    """Refuse a column whose type cannot be what its field is."""
+    """Raise `InventoryError` if a column's type does not fit its field."""
     import pyarrow.types as types
 
     if types.is_dictionary(kind):

@@ -1,6 +1,6 @@
-"""The columns that are called like a cluster, and the machines that each puts together -> which of them name failover clusters.
+"""Decide which columns with a cluster-like header identify failover clusters.
 
-The `Cluster` of a virtual machine is one of hosts, and its machines have nothing to do with each other.
+The `Cluster` of a virtual machine is a cluster of hosts, and the machines in it are unrelated.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ USUAL_NODES, MOST_NODES = 16, 64
 def doubted_clusters(
     roles: Mapping[str, Sequence[str]], rows: Sequence[Row], systems: Sequence[object], headers: Sequence[str]
 ) -> dict[str, str]:
-    """Return the columns that name no failover clusters, each with the reason. `systems` has the release of each row, or `None`."""
+    """Return the columns that do not identify failover clusters, with reasons. `systems` holds each row's release or `None`."""
     machines = [name for name in roles.get("machine", ()) if name not in roles.get("cluster", ())]
     if not machines:
         return {}
@@ -42,7 +42,7 @@ def doubted_clusters(
 
 
 def _unrelated(group: Mapping[str | None, object], *, of_guests: bool) -> bool:
-    """Tell whether machines are too many or too different for a failover cluster; in a list of guests any difference is enough."""
+    """Whether machines are too many or too different for a failover cluster. In a list of guests, any difference is enough."""
     releases = set(group.values()) - {None}
     if len(group) > MOST_NODES or (len(releases) > 1 and (of_guests or len(group) > USUAL_NODES)):
         return True

@@ -1,7 +1,7 @@
-"""The readings that were chosen, and the columns that are left -> what the mapping says of each column.
+"""Generate the line of the mapping for each column.
 
-Two columns are never taken for one fact, because where they disagree nothing would be known. An `Edition`
-or a service pack belongs to the system or to the application, which the header or its place says.
+Two columns are never mapped to one fact, because any disagreement would make it unknown. The header or position of an edition or service
+pack column decides whether it belongs to the operating system or the application.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _PREFIXES = {"system": "nodes.os", "product": "workload"}
 
 
 class Line(NamedTuple):
-    """What a column gives, as YAML; texts that nobody knows for sure, and in how many rows; a comment."""
+    """A column's mapping as YAML, its unrecognised texts with row counts, and a comment."""
 
     gives: str
     table: str | None = None
@@ -43,7 +43,7 @@ def lines_of_readings(
         about = "".join(f", {word}: {key_text(other)}" for word, other in reading.more.items())
         if reading.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
             about, strange = f"{about}, others: ignored", ()
-        # A dash in place of the cluster software may say that there is none, so `everywhere` must not fill it.
+        # A dash for the cluster software may mean that there is none, so `everywhere` must not fill it in.
         about += _empty_words(strange) if role != "service" else ""
         about += ", item: all" if kind == "deployment" and listing_of(tables[name].fields[0]) else ""
         comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
@@ -52,13 +52,13 @@ def lines_of_readings(
 
 
 def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], kind: str, *, ask_software: bool) -> dict[str, Line]:
-    """Return the lines of columns of yes and no: whether a machine is a domain controller, and whether it is in a cluster."""
+    """Return the lines for yes/no columns: whether a machine is a domain controller, and whether it is in a cluster."""
     found = {}
     for column, truths in _truths(roles.get("domain controller", ()), rows).items():
         values = ", ".join(f"{quoted(word)}: {'domain-controller' if truth else 'member-server'}" for word, truth in truths.items())
         found[column] = Line(f"{{field: nodes.domain_role, values: {{{values}}}{', item: all' if kind == 'deployment' else ''}}}")
     for column, truths in _truths(roles.get("clustered", ()) if ask_software else (), rows).items():
-        # "No" is often said of an instance, whose machine may be in a cluster all the same.
+        # "No" often refers to an instance, whose machine may still be in a cluster.
         yes, no = ([quoted(word) for word, truth in truths.items() if truth is wanted] for wanted in (True, False))
         if yes:
             comment = f"specify the cluster software, for example with `values: {{{yes[0]}: mscs}}`"
@@ -67,7 +67,7 @@ def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], kind
 
 
 def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, object]]:
-    """Return the first of the columns with what its words say, if most are yes or no."""
+    """Return the first column with the truth value of each of its words, if most are yes or no."""
     for column in columns[:1]:
         words = {fold(str(row[column])): str(row[column]) for row in rows if row[column]}.values()
         said = {word: Column(column, ("cluster.failback",)).meaning(word) for word in sorted(words)}
@@ -80,7 +80,7 @@ def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, 
 def with_attributes(
     others: Mapping[str, Proposal | None], looks: Sequence[ColumnLook], readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]]
 ) -> dict[str, Proposal | None]:
-    """Return the proposals with the service packs, updates and editions of the system and the application that were chosen."""
+    """Add proposals for the service packs, updates and editions of the chosen system and application."""
     found, order = dict(others), [look.name for look in looks]
     chosen = {role: [readings[role].column] for role in WITH_RELEASES if role in readings}
     for look in looks:
@@ -96,7 +96,7 @@ def with_attributes(
 def lines_of_others(
     looks: Sequence[ColumnLook], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
 ) -> dict[str, Line]:
-    """Return the lines of the columns that are left, by what their names and values show; no field is given twice."""
+    """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     found: dict[str, Line] = {}
     used: set[tuple[str | None, int | None]] = {(line.table or line.gives, None) for line in lines.values()}
     used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.gives)}
@@ -111,7 +111,7 @@ def lines_of_others(
         used.add(place)
         about = f", item: {one.item or 'all'}" if one.listing is not None and kind == "deployment" else ""
         if one.table == "hypervisors":
-            # Models of machines stand in one column with what is no machine: those that are no hypervisor are none of our business.
+            # Such columns also list hardware models, so values that are not hypervisors are ignored.
             found[look.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
         elif one.table is not None:
             about += _empty_words(look.values) if one.table != TABLES["service"] else ""
@@ -126,6 +126,6 @@ def lines_of_others(
 
 
 def _empty_words(texts: Strange) -> str:
-    """Say of a column of names which of its texts stand for an empty cell."""
+    """Return the `unknown` entry for texts that stand for an empty cell."""
     empty = [quoted(text) for text, _ in texts if EMPTY.fullmatch(text)]
     return f", unknown: [{', '.join(empty)}]" if empty else ""

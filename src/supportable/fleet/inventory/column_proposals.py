@@ -1,8 +1,7 @@
-"""What one column of an inventory may give, by its name and its most frequent values.
+"""Propose a field or a name table for one column, based on its header and most frequent values.
 
-In: what was seen of a column, and the tables of names. Out: a field, or a table of names, `None` where nothing speaks for one. What one
-would get wrong: a value may be a word of several fields; it speaks alone only where no other field has it, and only
-for a field that exports often have.
+A value can belong to several fields. It is therefore enough by itself only if no other field has it, and only for fields that are common in
+exports.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from supportable.fleet.inventory.column_roles import roles_of
 from supportable.fleet.inventory.mapping import NAME_OF_ITEM, Column, NamesTable, listing_of, own_value, says_nothing
 
 _KNOWN_SHARE = 0.2
-"""From this share of its filled rows on, known values speak for a field; a column of free texts reaches it only by accident."""
+"""The share of filled rows that must have known values to suggest a field. Free text reaches it only by accident."""
 _HOST_WORDS = (
     {"host"},
     {"hostname"},
@@ -30,7 +29,7 @@ _HOST_WORDS = (
     {"computer"},
 )
 _BY_NAME_ONLY = ("domain-roles", "linux-releases")
-"""Tables whose words, such as `DC1`, stand in many columns that are about something else."""
+"""Tables that need a matching header, because their words (such as `DC1`) also occur in unrelated columns."""
 _NOT_PROPOSED = ("exchange-editions",)
 _BY_VALUES = ("cluster.service", "nodes.hypervisor", "nodes.cloud", "workload.topology")
 """The fields that a column may be mapped to on its values alone; any other needs a word of its name in the header."""
@@ -45,11 +44,11 @@ _CALLED = (
     "cluster.validation", "cluster.validated_on", "cluster.fencing_enabled", "cluster.quorum", "nodes.virtual", "nodes.hypervisor",
     "nodes.domain_role", "nodes.os.service_pack", "nodes.os.edition", "workload.service_pack", "workload.cumulative_update",
 )  # fmt: skip
-"""Fields whose names in other languages are taken for headers; others are called like much that has no field."""
+"""Fields whose names in other languages are accepted as headers. Those of other fields are too ambiguous."""
 
 
 class ColumnLook(NamedTuple):
-    """What was seen of one column in the rows that were looked at: most frequent values first, empty cells apart."""
+    """The profile of one column in the sampled rows, with its non-empty values, most frequent first."""
 
     name: str
     type: str
@@ -60,7 +59,7 @@ class ColumnLook(NamedTuple):
 
 
 class Proposal(NamedTuple):
-    """What a column may give (`names: TABLE` or a field), which item it is about, and the values that are not known."""
+    """The name table or field proposed for a column, the list item that it describes, and its unrecognised values."""
 
     look: ColumnLook
     table: str | None
@@ -68,7 +67,7 @@ class Proposal(NamedTuple):
     item: int | None
     strange: tuple[tuple[str, int], ...]
     sure: bool = True
-    """Whether it is mapped; otherwise it is only named beside the column."""
+    """Whether to map the column; otherwise the proposal appears only in a comment."""
 
     @property
     def listing(self) -> str | None:
@@ -76,7 +75,7 @@ class Proposal(NamedTuple):
 
 
 def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal | None:
-    """Return what a column may give, `None` where neither its name nor its values say so."""
+    """Return the proposal for a column, or `None` if neither its header nor its values suggest one."""
     if look.type not in ("text", "any") and ("list" in look.type or "struct" in look.type or look.type.endswith("[]")):
         return None
     number = _NUMBER.search(look.name.replace("_", " "))
@@ -103,7 +102,7 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
         speaks = bool(words & _words(table.name.removesuffix("s"))) or any(words >= _words(one.rpartition(".")[2]) for one in table.fields)
         if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _telling(look, table.fields, in_table))):
             listing = listing_of(table.fields[0])
-            # Which column names the system or the application is decided by the rows, unless each node has its own.
+            # The rows decide which column holds the system or the application, unless each node has its own column.
             sure = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
             made = Proposal(look, table.name, table.fields[0], item if listing else None, strange, sure)
             best = max([best, (share, speaks, made)] if best else [(share, speaks, made)], key=lambda one: one[:2])
@@ -120,13 +119,13 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
 
 
 def field_proposal(look: ColumnLook, field: str) -> Proposal | None:
-    """Return the proposal of a field that the header names, if enough values are its own."""
+    """Propose the field that the header names, if enough values are valid for it."""
     share, strange = _known(look, _read(field))
     return Proposal(look, None, field, None, strange) if share >= _KNOWN_SHARE else None
 
 
 def says_virtual(look: ColumnLook, hypervisors: NamesTable) -> bool:
-    """Whether most values are words for virtual and physical machines, and neither yes and no nor names of hypervisors."""
+    """Whether most values mean virtual or physical, as opposed to yes/no or the names of hypervisors."""
     virtual, truth = _read(_VIRTUAL), _read("cluster.failback")
 
     def is_word(text: str) -> bool:
@@ -146,20 +145,20 @@ def _own(field: Field) -> Callable[[str], bool]:
 
 
 def _read(field: str) -> Callable[[str], bool]:
-    """Whether a text is a value of the field, in its own words or in those that people use."""
+    """Return a test for whether a text is a value of the field, in its canonical or an everyday spelling."""
     own = Column("", (field,), dates="dmy")
     return lambda text: own_value(FIELDS[field], text, "mdy") is not None or bool(own.meaning(text))
 
 
 def _telling(look: ColumnLook, given: Sequence[str], known: Callable[[str], bool]) -> bool:
-    """Whether a known value is a word of no other field, so that the values speak without the name of the column."""
+    """Whether a known value belongs to no other field, so that the values suffice without the header."""
     others = [other for other in FIELDS.values() if other.kind == "name" and other.name not in given]
     ours = [value for value, _ in look.values if known(value) and re.search(r"[^\W\d]{3}|(?i:w2k|ws\d|ex\d)", value)]
     return any(not any(own_value(other, value) is not None for other in others) for value in ours)
 
 
 def _known(look: ColumnLook, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
-    """The share of rows, among those of frequent values, whose value passes; and the values that do not."""
+    """Return the share of rows with frequent values that pass the test, and the values that fail it."""
     said = [(value, rows) for value, rows in look.values if not says_nothing(value) or test(value)]
     seen = sum(rows for _, rows in said)
     strange = tuple((value, rows) for value, rows in said if not test(value))
@@ -167,13 +166,13 @@ def _known(look: ColumnLook, test: Callable[[str], bool]) -> tuple[float, tuple[
 
 
 def _called(name: str) -> str | None:
-    """The field that people call so in some language."""
+    """Return the field that has this name in some language."""
     plain = re.sub(r"[0-9._]+", " ", name)
     return next((one for one in _CALLED if field_called(f"{one.rpartition('.')[0]}.", plain) == one), None)
 
 
 def _named_field(words: set[str]) -> str | None:
-    """The field whose name these words are: all of its parts, or all but the first."""
+    """Return the field whose name consists of these words, with or without its leading parts."""
     for drop in (0, 1, 2):
         for name in FIELDS:
             parts = name.split(".")[drop:]

@@ -1,7 +1,7 @@
-"""What the columns of exports are called -> what each may be for: the machine, its cluster, its system and the like.
+"""Derive the possible roles of columns (machine, cluster, operating system and so on) from their headers.
 
-In: names of columns; the known ones are in `names/exports.yaml`. Out: roles. Beside a column `VM`, `Cluster` and
-`Host` are those of the hypervisor, never a failover cluster or a node of one.
+`names/exports.yaml` lists the known headers. Next to a `VM` column, `Cluster` and `Host` refer to the hypervisor, never to a failover
+cluster or its nodes.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ _OF_HOSTS = ("cluster", "clustername", "clusterid", "host")
 
 
 def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
-    """Return for each role the columns that may have it, the surest first.
+    """Return the candidate columns for each role, most likely first.
 
     >>> roles_of(["name", "cluster", "server", "server.os", "u_company"])["machine"]
     ['server', 'name']
@@ -39,7 +39,7 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
 
 
 def is_listed(name: str, role: str) -> bool:
-    """Tell whether a header is one of the known ones for a role, and not only composed like them."""
+    """Whether a header is listed for a role, as opposed to merely matching a pattern."""
     return any(one in _headers()[role] for one in spellings(name))
 
 
@@ -49,20 +49,20 @@ def _composed(role: str, header: str) -> bool:
 
 
 def lists_guests(columns: Sequence[str]) -> bool:
-    """Tell whether the rows are virtual machines as their hypervisor lists them, so that `Cluster` is one of hosts."""
+    """Whether the rows are a hypervisor's list of virtual machines, in which `Cluster` means a cluster of hosts."""
     every = {one for name in columns for one in spellings(name)}
     beside = {"host", "esxhost", "vmhost", "powerstate", "datacenter", "guestos"}
     return tool_of(columns).hypervisor is not None or {"host", "guestos"} <= every or bool(every & {"vm", "vmname"} and every & beside)
 
 
 def tool_of(columns: Sequence[str]) -> Tool:
-    """Return the tool that only has one of these columns; one without a name where there is none."""
+    """Identify the exporting tool by its characteristic columns; the result has no name if none matches."""
     every = [one for name in columns for one in spellings(name)]
     return next((tool for tool in tools() if any(one.startswith(tuple(tool.signs)) for one in every)), Tool())
 
 
 def subject_of(name: str, attribute: str) -> str | None:
-    """Return what stands before an attribute at the end of a header, `None` for a header that does not end with it.
+    """Return the part of a header before a trailing attribute, or `None` if the header does not end with it.
 
     >>> subject_of("OS Service Pack Level", "service_pack"), subject_of("Build", "version"), subject_of("Name", "version")
     ('os', '', None)
@@ -81,7 +81,7 @@ def header_words(name: str) -> list[str]:
 
 
 def spellings(name: str) -> list[str]:
-    """Return what a column may be called, the whole name first.
+    """Return the normalised forms of a header, the full name first.
 
     >>> spellings("server.u_os"), spellings("Details_Table0_Caption0"), spellings("Clusters - Name"), spellings("*Server name")
     (['serveros', 'os'], ['caption'], ['clustersname', 'clusters'], ['servername', 'server'])

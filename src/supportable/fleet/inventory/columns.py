@@ -1,8 +1,4 @@
-"""A look at the columns of an inventory, for a mapping to start from.
-
-In: an open inventory. Out: what `fleet/inventory/mapping_proposal.py` needs. What one would get wrong: only the first rows are looked at,
-so that a rare value is not seen.
-"""
+"""Profile the columns of an inventory to generate a starter mapping. Only the first rows are sampled, so rare values can be missed."""
 
 from __future__ import annotations
 
@@ -30,7 +26,7 @@ _FREQUENT = 30
 
 
 def looks_of(inventory: Inventory, rows_at_most: int = ROWS_LOOKED_AT) -> tuple[ColumnLook, ...]:
-    """Return what the columns look like in the first rows of each file."""
+    """Profile each column from the first rows of each file."""
     import pyarrow
 
     types = inventory.columns()
@@ -69,7 +65,7 @@ def looks_of(inventory: Inventory, rows_at_most: int = ROWS_LOOKED_AT) -> tuple[
 
 
 def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS_COMPARED) -> list[dict[str, str | None]]:
-    """Return the first rows of these columns: which rows belong together shows only in rows."""
+    """Return the first rows of these columns, which are needed to see how rows group together."""
     import pyarrow
 
     found: list[dict[str, str | None]] = []
@@ -90,7 +86,7 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
 
 
 def propose_mapping(inventory: Inventory) -> str:
-    """Return a mapping to start from, as YAML with comments."""
+    """Generate a starter mapping, as YAML with comments."""
     name = Path(inventory.where.rpartition("#")[2] or inventory.where).name.split(".")[0] or "inventory"
     looks, tables = looks_of(inventory), load_names()
     wanted = [one for some in roles_by_looks(looks, tables).values() for one in some]
@@ -99,7 +95,7 @@ def propose_mapping(inventory: Inventory) -> str:
 
 
 def _hosts(inventory: Inventory) -> tuple[Join, str] | None:
-    """Return the sheet that lists the hosts of the machines, and the column of their version, if the export has them."""
+    """Return the join to the sheet of hosts and its version column, if the export has them."""
     columns = inventory.columns()
     hosts = tool_of(list(columns)).hosts
     for column, matches, version in zip(hosts["column"], hosts["matches"], hosts["version"], strict=True) if hosts else ():
@@ -111,7 +107,7 @@ def _hosts(inventory: Inventory) -> tuple[Join, str] | None:
 
 
 def likely_release_column(inventory: Inventory) -> str | None:
-    """Return the column that seems to hold releases: by its values, else by its header."""
+    """Return the column that appears to contain releases, judging by its values or else by its header."""
     looks, tables = looks_of(inventory, 0), load_names()
     roles, values = roles_by_looks(looks, tables), {look.name: look.values for look in looks if look.values}
     yields = {

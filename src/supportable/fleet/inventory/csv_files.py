@@ -1,8 +1,7 @@
-"""CSV as people and programs save it, and sheets of workbooks -> record batches of texts.
+"""Read CSV files and workbook sheets as record batches of strings.
 
-In: one file. Out: its columns, and batches of those that are asked for. What one would get wrong: a file that is UTF-8 with whole records
-is read by DuckDB as it stands; any other is first written anew, one record a line, so that nothing is read in two ways. A line that
-is broken is set aside with its number in the file that the user has.
+DuckDB reads a well-formed UTF-8 file directly. Any other file is first rewritten with one record per line, so that there is only one
+interpretation. A malformed line is skipped and reported with its line number in the original file.
 """
 
 from __future__ import annotations
@@ -36,7 +35,7 @@ _REASONS = {
 
 
 class _Form(NamedTuple):
-    """What the file is like: how its bytes are text, its header, and names for its columns."""
+    """The layout of a file: its encoding, header and unique column names."""
 
     decoding: Decoding
     header: Header
@@ -44,7 +43,7 @@ class _Form(NamedTuple):
 
 
 class _Whole(NamedTuple):
-    """A file that DuckDB reads: `skip` lines come before its rows, `offset` is added to the numbers of its lines."""
+    """A file that DuckDB can read. `skip` lines precede its rows, and `offset` converts its line numbers to the original's."""
 
     path: Path
     skip: int
@@ -53,7 +52,7 @@ class _Whole(NamedTuple):
 
 
 class CsvFile:
-    """One CSV file, or one sheet of a workbook: perhaps titles, a header, then a line a row, quotes doubled inside quotes (RFC 4180)."""
+    """A CSV file (RFC 4180) or workbook sheet, possibly with titles above the header."""
 
     whole = True
 
@@ -77,13 +76,13 @@ class CsvFile:
         return {name: ROUNDED if place in self._rounded else "text" for place, name in named}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        """Yield the rows of these columns; broken lines are set aside."""
+        """Yield the rows of these columns, skipping malformed lines."""
         import pyarrow
 
         form, read = self._looked(), self._made_whole()
         for note in self._notes:
             tally.note(f"{self.path.name}: {note}")
-        # By position: DuckDB does not tell two names apart that differ in case only.
+        # Name the columns by position, because DuckDB column names are case-insensitive.
         columns = ", ".join(f"'c{number}': 'VARCHAR'" for number in range(len(form.header.names)))
         options = (
             f"auto_detect = false, header = false, skip = {read.skip}, columns = {{{columns}}}, delim = {literal(form.header.delimiter)}, "
@@ -94,7 +93,7 @@ class CsvFile:
         with explain_errors(self.place, "the file cannot be read as CSV"):
             connection = self._workspace.connect()
             try:
-                # To DuckDB every name is a pattern, and browsers save `export[1].csv`.
+                # DuckDB treats every file name as a glob, and browsers save files as `export[1].csv`.
                 text = f"SELECT {asked} FROM read_csv({literal(glob.escape(str(read.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
                 for batch in connection.sql(text).to_arrow_reader(BATCH_ROWS):
                     tally.rows += batch.num_rows
@@ -104,7 +103,7 @@ class CsvFile:
                 connection.close()
 
     def close(self) -> None:
-        """Nothing stays open between two readings."""
+        """Do nothing: no file stays open between reads."""
 
     def _set_aside(self, connection: Any, form: _Form, read: _Whole, tally: Tally) -> None:
         one_cell = "error_type = 'MISSING COLUMNS' AND NOT contains(csv_line, $delimiter) AND regexp_matches(csv_line, $title)"
@@ -122,7 +121,7 @@ class CsvFile:
                 tally.count_aside(_REASONS.get(kind, kind.lower()), left, lost=kind != _TITLE)
 
     def _source(self) -> Path:
-        """The file as text: itself, or the sheet of a workbook as CSV."""
+        """Return the text file to read: the file itself, or the workbook sheet saved as CSV."""
         if self._text is None:
             self._text = self.path
             if self.path.suffix.lower() in KINDS:
@@ -133,7 +132,7 @@ class CsvFile:
         return self._text
 
     def _looked(self) -> _Form:
-        """Look at the beginning once: the encoding, the delimiter, the header."""
+        """Detect the encoding, delimiter and header from the start of the file, once."""
         if self._form is not None:
             return self._form
         delimiter, encoding, _ = self._stated
@@ -157,7 +156,7 @@ class CsvFile:
         return self._form
 
     def _made_whole(self) -> _Whole:
-        """Return what DuckDB reads: the file itself, or the same rows written anew."""
+        """Return the file for DuckDB to read: the original, or a cleaned copy."""
         if self._read is not None:
             return self._read
         path, form = self._source(), self._looked()

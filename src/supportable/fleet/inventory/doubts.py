@@ -1,6 +1,6 @@
-"""The batches of a fleet -> the same with a column of the fields that are in doubt, which answers, plans and stored files read.
+"""Add the `|doubts` column, which lists the fields with conflicting or unrecognised values, to the batches of a fleet.
 
-What one would get wrong: such a field is NULL like one that nobody gave, yet something was said of it, so nothing ordinary may stand in.
+Such a field is NULL like a missing one, but the inventory did state something, so no default may be assumed for it.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ def schema_with_doubts(fleet: Fleet | NormalFleet) -> Any:
 
 
 def with_doubts(fleet: Fleet | NormalFleet) -> Iterator[Any]:
-    """Yield the batches; a file in the normal form has the column already, or no doubts."""
+    """Yield the batches with the `|doubts` column. A normalised file either has it already or has no doubts."""
     import pyarrow
 
     if isinstance(fleet, NormalFleet):

@@ -1,7 +1,6 @@
-"""Facts that a mapping states once for the whole fleet -> put where the inventory says nothing.
+"""Apply a mapping's `everywhere` facts wherever the inventory has no data.
 
-In: columns of the normal form, of deployments or of their nodes. Out: the same, filled. What one would get wrong: a text that nobody knows
-and rows that disagree leave a fact unknown, yet they said something, so nothing is put there; and only virtual machines have a hypervisor.
+Unrecognised text and conflicting rows leave a fact unknown, but are not overridden. Only virtual machines get a hypervisor.
 """
 
 from __future__ import annotations
@@ -17,22 +16,22 @@ from supportable.fleet.rows import absent_column
 
 _VIRTUAL, _HYPERVISOR, _SYSTEM = "nodes.virtual", "nodes.hypervisor", "nodes.os.release"
 _ON_WINDOWS: dict[object, bool] = {"mscs": True, "pacemaker": False}
-"""Cluster software that runs only on Windows, or never: a list of all machines has both kinds."""
+"""Whether cluster software runs only on Windows or never does; a list of all machines contains both kinds."""
 
 
 class Everywhere:
-    """The facts of a whole fleet. Beside the cells of each travels a mark, like a label, of where the inventory speaks of it."""
+    """The facts for a whole fleet. A marker column for each fact records the rows in which the inventory mentions it."""
 
     def __init__(self, mapping: InventoryMapping) -> None:
         self._facts = mapping.everywhere
         self._meanings: dict[int, Any] = {}
 
     def marks(self, listing: str | None) -> list[str]:
-        """Return what the marks of deployments, or of the items of a listing, are called."""
+        """Return the names of the marker columns for deployments, or for the items of a listing."""
         return [_mark(field) for field in self._facts if listing_of(field) == listing]
 
     def spoken_of(self, column: Column, array: Any) -> dict[str, Cells]:
-        """Return the marks of one column of a batch."""
+        """Return the markers for one column of a batch."""
         import pyarrow
 
         fields = [field for field in column.fields if field in self._facts]
@@ -49,7 +48,7 @@ class Everywhere:
         import pyarrow
         import pyarrow.compute as pc
 
-        # Whether a machine is virtual comes first, then its hypervisor, then what is said about that.
+        # Order matters: first whether a machine is virtual, then its hypervisor, then the hypervisor's details.
         for field in sorted((one for one in self._facts if listing_of(one) == listing), key=lambda one: (one != _VIRTUAL, one)):
             value, mark = self._facts[field], cells.get(_mark(field))
             silent = (columns[field] if mark is None else mark.texts).is_null()
@@ -66,7 +65,7 @@ class Everywhere:
 
 
 def _speaks_of(field: str, meaning: Meaning) -> bool:
-    """Whether a text says something of a field; a cloud has a hypervisor of its own."""
+    """Whether a text says anything about a field. A cloud implies its own hypervisor."""
     return field in meaning or (field == _HYPERVISOR and meaning.get("nodes.cloud", ABSENT) is not ABSENT)
 
 

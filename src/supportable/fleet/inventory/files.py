@@ -1,7 +1,6 @@
-"""Parquet and JSON lines -> record batches; `csv_files.py` has CSV and workbooks.
+"""Read Parquet and JSON Lines files as record batches; for CSV and workbooks, see `csv_files.py`.
 
-In: one file. Out: its columns, and batches of those that are asked for; everything in JSON lines is text. What one would get wrong: a
-line that is no object is set aside with its number.
+JSON values are read as text. A line that is not an object is skipped and reported with its line number.
 """
 
 from __future__ import annotations
@@ -54,7 +53,7 @@ class ParquetFile:
                     yield batch.select(list(names))
 
     def close(self) -> None:
-        """Nothing stays open between two readings."""
+        """Do nothing: no file stays open between reads."""
 
     def _check(self) -> None:
         if self.path.stat().st_size == 0:
@@ -62,7 +61,7 @@ class ParquetFile:
 
 
 class JsonLines:
-    """One file of JSON lines: one object a line. Of one JSON document the rows count as its lines."""
+    """A JSON Lines file. For a single JSON document, each row counts as a line."""
 
     def __init__(self, path: Path, workspace: Workspace) -> None:
         self.path = path
@@ -73,7 +72,7 @@ class JsonLines:
         self._columns: dict[str, str] | None = None
 
     def columns(self) -> dict[str, str]:
-        """Return the keys of the first lines; `whole` is false when there are more lines than were looked at."""
+        """Return the keys found in the first lines. `whole` becomes false if the file has more lines than were sampled."""
         if self._columns is not None:
             return self._columns
         found: dict[str, str] = {}
@@ -105,7 +104,7 @@ class JsonLines:
         return found
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
-        """Yield the rows of these columns, all as text; lines that are no JSON object are set aside."""
+        """Yield the rows of these columns as text, skipping lines that are not JSON objects."""
         import numpy
         import pyarrow
 
@@ -132,10 +131,10 @@ class JsonLines:
                 connection.close()
 
     def close(self) -> None:
-        """Nothing stays open between two readings."""
+        """Do nothing: no file stays open between reads."""
 
     def _sound(self, first: int, lines: list[bytes], tally: Tally) -> tuple[Any, Any]:
-        """The lines that are text and not blank, and their numbers."""
+        """Return the non-empty lines that are valid UTF-8, and their line numbers."""
         import pyarrow
 
         numbered = [(number, line) for number, line in enumerate(lines, first) if line and not line.isspace()]

@@ -1,8 +1,7 @@
-"""Rows that belong to one deployment -> one row: nodes by their key, and deployments that stand in an inventory more than once.
+"""Merge the rows of each deployment: node rows with the same key, and duplicate deployment rows.
 
-In: rows of an inventory in any order. Out: batches of the normal form. What one would get wrong: memory is bounded because DuckDB
-sorts, on disk where it must, and only whole runs of one key are looked at together; a fact on which rows disagree is unknown,
-never the first or the last of them.
+Memory stays bounded because DuckDB sorts the rows, on disk if necessary, and only complete runs of one key are processed together. A fact
+on which rows disagree is unknown; neither the first nor the last value wins.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ _NODES = "nodes"
 
 
 def batches_of_deployments(fleet: MappedRows) -> Iterator[Any]:
-    """Yield one row a deployment in the order of the inventory; those that share a key come last, merged, in the order of their keys."""
+    """Yield one row per deployment in inventory order. Rows that share a key come last, merged and sorted by key."""
     import pyarrow
     import pyarrow.compute as pc
 
@@ -49,7 +48,7 @@ def batches_of_deployments(fleet: MappedRows) -> Iterator[Any]:
 
 
 def batches_of_nodes(fleet: MappedRows) -> Iterator[Any]:
-    """Yield one row a deployment from rows of nodes, in the order of the keys."""
+    """Group node rows into one row per deployment, sorted by key."""
     with explain_errors(Place(str(fleet.inventory.where)), "the rows cannot be sorted"):
         layout = _Layout(fleet)
         connection = fleet.inventory.workspace.connection
@@ -66,7 +65,7 @@ def batches_of_nodes(fleet: MappedRows) -> Iterator[Any]:
 
 
 class _Layout:
-    """How rows of nodes look while they are sorted: key, number, one or two columns a field."""
+    """The layout of node rows during sorting: key, row number, and one or two columns per field."""
 
     def __init__(self, fleet: MappedRows) -> None:
         import pyarrow
@@ -84,7 +83,7 @@ class _Layout:
                 parts.append((f"t{number}", pyarrow.string()))
                 parts += [(f"a{number}", pyarrow.bool_())] if field in fleet.may_be_absent else []
             else:
-                # Narrow rows sort faster; only whole numbers are codes of more than a few bits.
+                # Narrow rows sort faster, and only integer fields need wide codes.
                 parts.append((f"c{number}", pyarrow.int64() if FIELDS[field].kind == "integer" else pyarrow.int32()))
         self.schema = pyarrow.schema(parts)
 
@@ -117,7 +116,7 @@ class _Layout:
             yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)
 
     def deployments(self, batches: list[Any]) -> Iterator[Any]:
-        """Yield the deployments of sorted rows; each key is whole within them."""
+        """Yield the deployments in sorted batches, which must contain all rows of each of their keys."""
         import numpy
         import pyarrow
         import pyarrow.compute as pc
@@ -159,7 +158,7 @@ class _Layout:
         return Cells(_column(table, f"c{number}").astype("int64"))
 
     def _nodes(self, own: dict[str, Cells], of_run: Any, keys: Any) -> tuple[dict[str, Cells], Any]:
-        """Merge rows that name the same node of the same deployment; the order of the first row of each node stays."""
+        """Merge rows for the same node of the same deployment, keeping nodes in order of first appearance."""
         import numpy
 
         name = f"{_NODES}.{NAME_OF_ITEM}"
@@ -189,7 +188,7 @@ class _Layout:
 
 
 def _node_codes(names: Any) -> Any:
-    """Numbers of node names, equal where `facts/deployment.py` takes two names for one machine; -1 where there is none."""
+    """Number node names so that names of the same machine, as in `facts/deployment.py`, are equal; -1 for a missing name."""
     import pyarrow.compute as pc
 
     folded = pc.utf8_lower(names)
@@ -199,7 +198,7 @@ def _node_codes(names: Any) -> Any:
 
 
 def _shared_keys(fleet: MappedRows) -> Any:
-    """The keys that stand in more than one row, found in a reading of the key alone."""
+    """Return the keys that occur in more than one row, reading only the key columns."""
     import pyarrow
 
     from supportable.fleet.inventory.inventories import RawBatch
@@ -218,7 +217,7 @@ def _shared_keys(fleet: MappedRows) -> Any:
 
 
 def _merged_deployments(fleet: MappedRows, kept: Any) -> Iterator[Any]:
-    """Rows that share a key, sorted and merged; the only place where rows are looked at one by one."""
+    """Sort and merge the rows that share a key. This is the only step that processes rows one by one."""
     import pyarrow
 
     connection = fleet.inventory.workspace.connection

@@ -1,8 +1,7 @@
-"""The first records of a table of text -> its delimiter, the names of its columns, and the line on which they stand.
+"""Detect the delimiter and header of a text table from its first records.
 
-In: records as one line each. Out: `Header`, or `None` where there is none. What one would get wrong: exports have a title, the day of the
-export and empty rows above their header, and Excel writes `sep=;` there; a header is the first record that fills more than half of the
-cells that any record fills.
+Exports often have a title, a date, empty rows or Excel's `sep=;` above the header. The header is the first record that fills more than half
+as many cells as the fullest record.
 """
 
 from __future__ import annotations
@@ -18,9 +17,9 @@ LOOKED_AT = 60
 
 
 class Header(NamedTuple):
-    """`names` has a name for each column, "" for one without a name; `above` are the lines above the header, `through` is its last line.
+    """A detected header. `names` has "" for an unnamed column, `above` counts the lines before it, and `through` is its last line.
 
-    `empty` are the places of columns that have neither a name nor a value in the first rows.
+    `empty` holds the indices of columns with neither a name nor a value in the first rows.
     """
 
     delimiter: str
@@ -31,7 +30,7 @@ class Header(NamedTuple):
 
 
 def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
-    """Return the header that the first records show; the delimiter is the one that gives it most names, and then the earliest."""
+    """Detect the header, choosing the delimiter that yields the most names and, on a tie, the earliest header."""
     sound = [one for one in first if one.wrong is None]
     told = sound[0].text.lstrip("\ufeff").strip().strip('"') if sound else ""
     if told.lower().startswith("sep=") and len(told) == 5:
@@ -55,7 +54,7 @@ def _header(records: Sequence[Record], delimiter: str) -> Header | None:
 
 
 def _behind_captions(records: Sequence[Record], rows: Sequence[Sequence[str]]) -> int:
-    """Return where the table begins: reports of Configuration Manager have two lines of captions and an empty one before it."""
+    """Return the index at which the table starts. Configuration Manager reports begin with two caption lines and an empty one."""
     if len(rows) < 4 or records[2].line == records[1].line + records[1].lines:
         return 0
     other_table = len(rows[0]) == len(rows[1]) and all(len(row) != len(rows[0]) for row in rows[2:])
@@ -63,7 +62,7 @@ def _behind_captions(records: Sequence[Record], rows: Sequence[Sequence[str]]) -
 
 
 def _as_wide_as(names: list[str], rows: Sequence[Sequence[str]]) -> list[str]:
-    """Return as many names as the rows have cells: some programs end only the header, or only the rows, with a delimiter."""
+    """Match the number of names to the rows; some programs add a trailing delimiter only to the header or only to the rows."""
     widths = Counter(len(row) for row in rows)
     width = max(widths, key=lambda one: (widths[one], one), default=len(names))
     if width < len(names):
@@ -73,7 +72,7 @@ def _as_wide_as(names: list[str], rows: Sequence[Sequence[str]]) -> list[str]:
 
 
 def told_apart(names: Sequence[str]) -> list[str]:
-    """Return names of which none stands twice: a column without a name is called by its place, and of two with one name each has a number.
+    """Make column names unique: name unnamed columns by position, and number duplicates.
 
     >>> told_apart(["Name", "", "OS", "Name"])
     ['Name (1)', 'column 2', 'OS', 'Name (2)']

@@ -1,6 +1,6 @@
-"""The keys of machines or clusters, and the instances that their rows are about -> one key for each instance: `KEY\\INSTANCE`.
+"""Give each instance on a machine or cluster its own key: `KEY\\INSTANCE`.
 
-A default instance keeps the key of its machine, and so does one whose name the key ends with already.
+The plain key is kept for a default instance, and if the key already ends with the instance name.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from supportable.fleet.inventory.mapping import NO_VALUE
 
 
 def with_instances(keys: Any, columns: Sequence[Any]) -> Any:
-    """Return the key of each row; the texts of `columns` together name its instance."""
+    """Return the key of each row; `columns` together form the instance name."""
     import pyarrow
     import pyarrow.compute as pc
 

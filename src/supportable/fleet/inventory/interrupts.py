@@ -1,7 +1,7 @@
-"""Ctrl-C while DuckDB works -> `KeyboardInterrupt`, at once.
+"""Make Ctrl-C raise `KeyboardInterrupt` immediately during a DuckDB query.
 
-What one would get wrong: DuckDB 2.0 notices the signal, then waits for the task of each of its threads unless the connection is
-interrupted, too; and it makes an error of its own of the exception.
+DuckDB 2.0 notices the signal, but waits for each thread's task unless the connection is also interrupted. It also converts the exception
+into an error of its own.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ _CONNECTIONS: WeakSet[Any] = WeakSet()
 
 
 def interruptible(connection: Any) -> Any:
-    """Return a connection, whose query a Ctrl-C inside `ending_at_once` ends."""
+    """Register a connection so that Ctrl-C cancels its query, and return it."""
     _CONNECTIONS.add(connection)
     return connection
 
 
 @contextmanager
 def ending_at_once() -> Iterator[None]:
-    """Let Ctrl-C end all queries; a program that handles or ignores the signal keeps its way."""
+    """Cancel all queries on Ctrl-C, unless the calling program handles or ignores the signal itself."""
     ours = threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGINT) is signal.default_int_handler
     if ours:
         signal.signal(signal.SIGINT, _interrupt)

@@ -1,8 +1,7 @@
-"""INVENTORY, as a user names it -> columns, and Arrow record batches of the columns somebody asks for.
+"""Open an inventory (a file, folder, glob or database table) and read its columns as Arrow record batches.
 
-In: a file, a folder, a glob (Parquet, CSV, JSON lines), or a table (`duckdb:FILE#TABLE`, `sqlite:FILE#TABLE`,
-`postgresql://...#TABLE`). Out: batches as they stand in the source, in its order, as often as asked: nothing is kept. What one
-would get wrong: a broken line is set aside and counted while the rest goes on; a file that cannot be read at all is an error.
+Batches come in source order and are not cached, so an inventory can be read repeatedly. A malformed line is skipped and counted; a file
+that cannot be read at all is an error.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ FORMS = "a file, a folder or a glob, `FILE.xlsx#SHEET`, `duckdb:FILE#TABLE`, `sq
 
 
 class RawBatch(NamedTuple):
-    """Rows as they stand in the source, and the file or table they are from."""
+    """Unprocessed rows, and the file or table that they come from."""
 
     columns: Any
     """A `pyarrow.RecordBatch` with exactly the columns asked for, in that order."""
@@ -35,7 +34,7 @@ class RawBatch(NamedTuple):
 
 
 class Inventory:
-    """Everything that one INVENTORY names; use it in a `with` block."""
+    """All sources of one inventory; use it in a `with` block."""
 
     def __init__(self, where: str, sources: Sequence[Source], ignored: Sequence[str], workspace: Workspace) -> None:
         self.where = where
@@ -77,7 +76,7 @@ class Inventory:
         return Inventory(self.where, [Joined(source, join, self.workspace) for source in self.sources], self.ignored, self.workspace)
 
     def close(self) -> None:
-        """Give back what is open."""
+        """Close the sources and the workspace."""
         for source in self.sources:
             source.close()
         self.workspace.close()
@@ -92,9 +91,9 @@ class Inventory:
 def open_inventory(
     where: str, delimiter: str | None = None, encoding: str | None = None, workspace: Workspace | None = None, sheet: str | None = None
 ) -> Inventory:
-    """Open what a user named; raise `UsageError` or `InventoryError` when there is nothing that can be read.
+    """Open an inventory; raise `UsageError` or `InventoryError` if it cannot be read.
 
-    The inventory closes the workspace, its own or the one it was given.
+    The inventory closes its workspace, even one passed in by the caller.
     """
     room = workspace or Workspace()
     try:
@@ -128,7 +127,7 @@ def open_inventory(
 
 
 def column_called(name: str, columns: Iterable[str]) -> str:
-    """Return the column that a name means: the one that is called so, else the only one that differs in case, blanks and `_` alone.
+    """Resolve a column name: an exact match, or else the only column that differs just in case, spaces and `_`.
 
     >>> column_called("os_version", ["OS Version", "OS"]), column_called("OS", ["os", "Os"])
     ('OS Version', 'OS')
@@ -145,7 +144,7 @@ def _plain(name: str) -> str:
 
 
 def open_mapped(where: str, mapping: InventoryMapping) -> Inventory:
-    """Open an inventory in the form that its mapping states."""
+    """Open an inventory with the format options of its mapping."""
     inventory = open_inventory(where, mapping.delimiter, mapping.encoding, sheet=mapping.sheet)
     try:
         return inventory if mapping.join is None else inventory.joined(mapping.join)
@@ -167,7 +166,7 @@ def missing_column(name: str, columns: dict[str, str], place: Place) -> Inventor
 
 
 def _paths(where: str) -> tuple[list[Path], list[str]]:
-    """The files that a path, a folder or a glob names, in a fixed order, and those of a folder that are of no known kind."""
+    """Return the sorted inventory files at a path, folder or glob, and the files that are ignored."""
     path = Path(where)
     if path.is_dir():
         inside = sorted(entry for entry in path.rglob("*") if entry.is_file() and not entry.name.startswith((".", "_", "~$")))
@@ -187,7 +186,7 @@ def _paths(where: str) -> tuple[list[Path], list[str]]:
 
 
 def _tables_among(files: Sequence[Path]) -> list[Path]:
-    """The files that are parts of an inventory: no notes in `.txt`, and of the many that RVTools writes the list of machines."""
+    """Select the inventory files: skip `.txt` notes, and keep only the list of machines from an RVTools export."""
     tables = [one for one in files if _kind(one) and one.suffix.lower() != ".txt"]
     return [one for one in tables if one.stem.endswith("_tabvInfo")] or tables
 

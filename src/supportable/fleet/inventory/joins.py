@@ -1,6 +1,6 @@
-"""A table and a second sheet of the same export -> one table: each row gets the cells of the row that it refers to.
+"""Join a second sheet of an export to the main table.
 
-The columns of the second sheet are called `SHEET.COLUMN`. Where several of its rows have the name and disagree, the cell is empty.
+Its columns are named `SHEET.COLUMN`. If several of its rows match and disagree, the cell is empty.
 """
 
 from __future__ import annotations
@@ -19,11 +19,11 @@ from supportable.fleet.inventory.workbooks import KINDS
 from supportable.fleet.inventory.workspace import Workspace
 
 _SHEET_MARK = "_tab"
-"""A workbook that is saved as one CSV file a sheet has `NAME_tabSHEET.csv`."""
+"""A workbook saved as one CSV file per sheet has files named `NAME_tabSHEET.csv`."""
 
 
 def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
-    """Return another sheet of the export that `source` is a sheet of; raise `InventoryError` where there is none."""
+    """Return another sheet of the same export; raise `InventoryError` if it does not exist."""
     path = Path(source.place.file)
     if path.suffix.lower() in KINDS:
         return CsvFile(path, workspace, sheet=sheet)
@@ -36,7 +36,7 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
 
 
 class Joined:
-    """A source with the columns of another sheet beside its own."""
+    """A source extended with the columns of another sheet."""
 
     def __init__(self, source: Source, join: Join, workspace: Workspace) -> None:
         self.place, self.whole = source.place, source.whole
@@ -68,7 +68,7 @@ class Joined:
             yield pyarrow.RecordBatch.from_arrays([columns[name] for name in names], names=list(names))
 
     def close(self) -> None:
-        """Give back what is open."""
+        """Close the source."""
         self._source.close()
 
     def _cells(self, column: str) -> dict[str, str | None]:

@@ -1,7 +1,7 @@
-"""One JSON document with a list of rows, as web services return it -> JSON lines.
+"""Convert a JSON document that contains a list of rows, as web services return it, to JSON Lines.
 
-A file of JSON lines may have a single row that holds a list, which is no wrapper. A reference to another
-record is an object, whose text for people is the cell.
+A JSON Lines file can consist of a single row that contains a list; that must not be mistaken for a wrapper. A reference to another record
+is an object, and its display text becomes the cell.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ def as_lines(path: Path, folder: Path) -> Path:
         data = head + file.read(_BYTES_AT_MOST)
     if len(data) > _BYTES_AT_MOST:
         return path
-    # Only a document has a line with nothing but its opening bracket.
+    # A first line with only an opening bracket cannot be JSON Lines.
     document = _document(data, place) if first.removeprefix(b"\xef\xbb\xbf").strip() in (b"{", b"[") else _parsed(data)
     rows = _rows(document, one_line=not rest)
     if rows is None and document is not None and (rest or not isinstance(document, dict)):

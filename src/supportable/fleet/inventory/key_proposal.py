@@ -1,7 +1,6 @@
-"""Which columns name the deployment and the machine -> proposed from the rows, with how many clusters of how many machines it makes.
+"""Propose the columns that identify the deployment and the machine.
 
-In: what columns are for (`column_roles.py`), and rows. Out: `KeyProposal`. What one would get wrong: a machine may be named in several
-columns, and a short cluster id may be another cluster at another customer; the rows show both.
+The rows are needed as well as the headers: several columns can name a machine, and different customers can use the same cluster id.
 """
 
 from __future__ import annotations
@@ -19,30 +18,30 @@ Row = Mapping[str, str | None]
 
 
 class KeyProposal(NamedTuple):
-    """`key` are the columns of the deployment's key, `machine` names the machine; `why` says what that makes of the rows."""
+    """The proposed `key` columns and `machine` column; `why` describes the resulting grouping."""
 
     rows: str
     key: tuple[str, ...]
     machine: str | None
     why: str
     without: str | None = None
-    """What becomes of machines without a cluster, where there are any."""
+    """How to handle machines without a cluster, if there are any."""
 
 
 def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> KeyProposal | None:
-    """Return the key that the rows speak for, `None` where no column names a machine or a cluster."""
+    """Return the key that fits the rows, or `None` if no column identifies a machine or a cluster."""
     clusters = [name for name in roles.get("cluster", ()) if any(names_cluster(row[name]) for row in rows)]
     machines = [name for name in roles.get("machine", ()) if name not in clusters and any(row[name] for row in rows)]
     if not clusters and not machines:
         return None
-    # The surest name among the columns that tell nearly all machines apart: one that is switched off has no DNS name.
+    # Take the most likely of the columns that identify nearly all machines; a powered-off machine has no DNS name.
     different = {name: len({row[name] for row in rows} - {None}) for name in machines}
     machine = next((name for name in machines if different[name] >= 0.95 * max(different.values())), None)
     if not clusters:
         return KeyProposal("node", (machine or "",), machine, "no cluster column found: each machine is checked on its own")
     cluster = clusters[0]
     rows = [row for row in rows if row[cluster] != cluster and (row[machine] if machine else not re.match(NO_ROW, row[cluster] or "-"))]
-    # A number below the machines, without a cluster, is their total.
+    # A number in the machine column, without a cluster, is a total.
     rows = [row for row in rows if row[cluster] or not (machine and str(row[machine]).isdigit())]
     lacking = sum(not names_cluster(row[cluster]) for row in rows)
     firsts = [at for at, row in enumerate(rows) if row[cluster]]
@@ -68,12 +67,12 @@ def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> Key
 
 
 def names_cluster(text: str | None) -> bool:
-    """Tell whether a cell names a cluster, and does not say that there is none."""
+    """Whether a cell contains a cluster name, as opposed to a word for "no cluster"."""
     return text is not None and not re.match(NO_CLUSTER, text)
 
 
 def clusters_in_words(sizes: Counter[str | None], without: int) -> str:
-    """Return in words how many clusters there are, and of how many rows.
+    """Describe the number of clusters and their sizes in rows.
 
     >>> clusters_in_words(Counter({"a": 2, "b": 2, "c": 3}), 1)
     '3 clusters of 2 or 3 rows; 1 row without a cluster'

@@ -1,7 +1,6 @@
-"""Rows of machines that name no cluster -> their keys, as `without_key` of the mapping says.
+"""Apply a mapping's `without_key` setting to machines that have no cluster.
 
-In: the batches of an inventory, in their order. Out: the same with the cells of the key filled in. What one would get wrong: `-` and `NULL`
-are no names of clusters; and a row that names no machine is a title or a total, which belongs to no cluster.
+`-` and `NULL` are not cluster names. A row without a machine is a title or a total, and belongs to no cluster.
 """
 
 from __future__ import annotations
@@ -19,16 +18,16 @@ OWN_KEY = "|key"
 
 
 class Keyless:
-    """Fills in keys; remembers the last of each file from one batch to the next."""
+    """Fills in missing keys, remembering each file's last key between batches."""
 
     def __init__(self, mapping: InventoryMapping, tally: Tally) -> None:
         self._mapping, self._tally = mapping, tally
         self._above: dict[tuple[Place, str], str | None] = {}
 
     def filled(self, raw: RawBatch) -> Any:
-        """Return the rows of a batch, of which each that names a machine has a key, or is left out.
+        """Return a batch in which every machine either has a key or has been excluded.
 
-        The key of a machine that is judged alone stands in the further column `OWN_KEY`: its name is not that of a cluster.
+        The key of a machine that is checked on its own goes in the extra column `OWN_KEY`, because it is not a cluster name.
         """
         import pyarrow.compute as pc
 

@@ -1,4 +1,4 @@
-"""What is known about the exports of inventory tools: `names/exports.yaml`, read once."""
+"""Load the descriptions of inventory tools' exports from `names/exports.yaml`."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from supportable.policy.products import systems_without_policy
 
 
 class Tool(NamedTuple):
-    """A tool, how its export is recognised, and what holds for all its rows. `hosts` says where it lists the hosts of its machines."""
+    """An inventory tool: the headers that identify its export, the facts true of all its rows, and where it lists `hosts`."""
 
     name: str = ""
     signs: Sequence[str] = ()

@@ -1,4 +1,4 @@
-"""The rows of an inventory that are no servers in use -> what `leave_out` takes at once, and what is offered for it."""
+"""Propose `leave_out` entries for the rows of an inventory that are not servers in use."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from supportable.fleet.inventory.yaml_text import key_text, quoted
 from supportable.pages.numbers import many
 
 _Words = Mapping[str, Mapping[str, int]]
-"""By column, the words that its rows are left out for, with their numbers of rows."""
+"""For each column, the values that exclude a row, with their row counts."""
 
 
 def left_out_lines(roles: Mapping[str, Sequence[str]], looks: Sequence[ColumnLook], rows: Sequence[Row], system: str | None) -> list[str]:
-    """Leave out templates and placeholders, which run nothing; offer it for retired machines and for desktops."""
+    """Exclude templates and placeholders, which run nothing, and suggest excluding retired machines and desktops."""
     retired = set(map(joined, known_exports()["retired"]))
     values = {look.name: look.values for look in looks}
     templates = {name: {text: count for text, count in values[name] if text.lower() == "true"} for name in roles.get("template", ())}

@@ -1,6 +1,6 @@
-"""The rows of an inventory, read through a mapping -> keys, cells, labels and lists in the types of the normal form.
+"""Read the rows of an inventory through a mapping, as keys, cells, labels and lists in the types of the normal form.
 
-In: an open inventory. Out: what each row says, and a tally of what became of the rows. Which rows are one deployment is for `grouping.py`.
+`grouping.py` then merges the rows of each deployment.
 """
 
 from __future__ import annotations
@@ -48,11 +48,11 @@ from supportable.fleet.inventory.workbooks import ROUNDED
 from supportable.fleet.rows import KEY, SYSTEM, absent_column, complete_column, uncovered_mark
 
 NO, YES = VALUES_FROM, VALUES_FROM + 1
-"""The codes of "not all" and "all" of a listing."""
+"""The codes for an incomplete and a complete listing."""
 
 
 class MappedRows:
-    """The rows of an inventory read through a mapping: their keys, cells and lists, before those of one deployment come together."""
+    """The rows of an inventory read through a mapping, before they are grouped into deployments."""
 
     def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
         self.inventory = inventory
@@ -78,7 +78,7 @@ class MappedRows:
         self.schema = self._schema()
 
     def _typed(self, column: Column, types: dict[str, str]) -> Column:
-        """Return the column, marked where a workbook holds the versions of its systems as numbers."""
+        """Mark a column if a workbook stores its operating system versions as numbers."""
         version = column_called(column.beside or column.name, types)
         if SYSTEM not in column.reads or types.get(version) != ROUNDED:
             return column
@@ -86,11 +86,11 @@ class MappedRows:
         return column._replace(rounded=True)
 
     def report(self) -> InventoryReport:
-        """Return what became of the rows so far; whole when all batches were taken."""
+        """Return the report on the rows read so far; it is complete once all batches have been consumed."""
         return self.tally.report()
 
     def raw(self) -> Iterator[tuple[RawBatch, Any]]:
-        """Yield the rows of the inventory with their keys; rows without a key are set aside."""
+        """Yield the rows of the inventory with their keys, skipping rows without a key."""
         import pyarrow
 
         nodes = [column.name for column in self.mapping.columns if column.listing is not None] if self.mapping.rows == "node" else []
@@ -110,7 +110,7 @@ class MappedRows:
                 yield raw, keys if isinstance(keys, pyarrow.Array) else keys.combine_chunks()
 
     def keys(self, raw: RawBatch) -> Any:
-        """Return the key of each row, NULL where a part is missing. Parts are joined so that no two keys can be mistaken."""
+        """Return each row's key, or NULL if a part is missing. Parts are escaped so that different keys never collide."""
         import pyarrow
         import pyarrow.compute as pc
 
@@ -131,7 +131,7 @@ class MappedRows:
         return with_instances(made, [raw.columns.column(name) for name in self.mapping.instance]) if self.mapping.instance else made
 
     def cells_of(self, columns: Sequence[Column], table: Any, place: Place, keys: Any) -> dict[str, Cells]:
-        """Return what these columns of a batch say, by field: unknown where they disagree. Doubts are noted under the `keys`."""
+        """Translate these columns of a batch into cells by field, unknown where they disagree. Doubts are recorded under `keys`."""
         told: dict[str, list[Cells]] = {}
         for column in columns:
             array = table.column(table.schema.get_field_index(column.name))
@@ -164,12 +164,12 @@ class MappedRows:
         return found
 
     def completeness(self, listing: str, table: Any, place: Place) -> tuple[Any, Any]:
-        """Return the codes of "all named" for each row, and the codes of the number of items it states, `None` where none is mapped."""
+        """Return each row's completeness code, and the codes of its stated item count (`None` if not mapped)."""
         import numpy
 
         told = self._complete.get(listing, Completeness(listing))
         whole = numpy.full(table.num_rows, YES if told.always else NO, numpy.int64)
-        # A number and a yes-or-no, read like any field of that kind.
+        # Borrow an integer field and a Boolean field to parse the column.
         if told.number_column is not None:
             return whole, self._one_column(Column(told.number_column, ("cluster.fencing_devices",), place=told.place), table, place)
         if told.column is not None:
@@ -187,7 +187,7 @@ class MappedRows:
             raise InventoryError(what, place, "map another column in `complete`, or export it as text") from None
 
     def always_complete(self, listing: str) -> bool:
-        """Tell whether the mapping says "always": of those that name any item, for naming none may be not knowing any."""
+        """Whether the mapping declares a list always complete. This excludes empty lists, which may just be unknown."""
         return listing in self._complete and self._complete[listing].always
 
     def emitted(self, field: str, cells: Cells | None, rows: int) -> list[tuple[str, Any]]:
@@ -207,7 +207,7 @@ class MappedRows:
         return found
 
     def items(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
-        """Return the columns of a listing: its items between `offsets`, NULL where there are none and others may exist."""
+        """Return the columns of a listing, split at `offsets`. An empty list that is not known to be complete is NULL."""
         import numpy
         import pyarrow
 
@@ -236,7 +236,7 @@ class MappedRows:
         return pyarrow.RecordBatch.from_arrays([columns[name] for name in self.schema.names], schema=self.schema)
 
     def listings_of(self, raw: RawBatch, keys: Any) -> list[tuple[str, Any]]:
-        """Return the columns of the listings of rows of deployments."""
+        """Return the listing columns for rows that each describe a deployment."""
         import numpy
 
         made: list[tuple[str, Any]] = []
@@ -252,7 +252,7 @@ class MappedRows:
             if numbers is not None:
                 complete = numpy.diff(offsets) == numbers - VALUES_FROM
             elif each is not None:
-                # A list that is NULL is not an empty list.
+                # A NULL list is not an empty list.
                 complete &= array.is_valid().to_numpy(zero_copy_only=False)
             elif self.always_complete(listing):
                 complete &= ~nameless
@@ -285,9 +285,9 @@ class MappedRows:
         return self.cells_of(columns, table, place, keys.take(numpy.repeat(numpy.arange(len(keys)), lengths))), offsets
 
     def _spread(self, listing: str, raw: RawBatch, stated: Any, keys: Any) -> tuple[dict[str, Cells], Any, Any]:
-        """The items that are spread over columns: an item is there where any of its own columns is filled.
+        """Collect items that are spread over columns; an item exists if any of its columns is filled.
 
-        Where no item has columns of its own, there are as many as are `stated`, or one that stands for all; these rows come third.
+        If no item has its own columns, there are `stated` items, or one that represents all. The third result marks those rows.
         """
         import numpy
         import pyarrow
@@ -327,7 +327,7 @@ class MappedRows:
         return cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless
 
     def _read_texts_as_lists(self, raw: RawBatch, keys: Any, name: str) -> tuple[RawBatch, Any]:
-        """A list in a column of texts is JSON; rows whose text is not a JSON list of objects are set aside."""
+        """Parse a text column as JSON lists, skipping rows whose text is not a list of objects."""
         import pyarrow
 
         from supportable.fleet.inventory.files import json_is_list, json_list
@@ -342,7 +342,7 @@ class MappedRows:
         connection.register("texts", pyarrow.table({"text": text_column(raw.columns.column(number))}))
         text, listed = quoted("text"), json_list(quoted("text"), self.lists[name])
         good = f"text IS NULL OR CASE WHEN json_valid({text}) THEN {json_is_list(text)} ELSE false END"
-        query = f"SELECT {good}, CASE WHEN {good} THEN {listed} END FROM texts"  # noqa: S608 - no text of a user
+        query = f"SELECT {good}, CASE WHEN {good} THEN {listed} END FROM texts"  # noqa: S608 - no user text
         made = connection.sql(query).to_arrow_table().combine_chunks()
         connection.unregister("texts")
         sound = made.column(0).combine_chunks()
@@ -382,14 +382,14 @@ def _all_columns(mapping: InventoryMapping) -> list[Column]:
 
 
 def _doubted_by(column: Column) -> set[str]:
-    """The fields for which nothing ordinary may stand in where nobody knows the text of a column."""
+    """Return the fields for which no default may be assumed if the column's text is not recognised."""
     if "nodes.hypervisor" in column.fields:
         return {*column.fields, "nodes.virtual"}
     return set(column.fields) if column.field is not None else {"workload.product"}.intersection(column.fields)
 
 
 def _absent_fields(column: Column) -> Iterator[str]:
-    """The fields that a column may say are absent."""
+    """Yield the fields that a column can mark as absent."""
     yield from SAID_ABSENT.intersection(column.fields)
     for meaning in column.translations.values():
         yield from (field for field, value in meaning.items() if value is ABSENT)

@@ -1,8 +1,7 @@
-"""What the columns of an inventory mean: which column gives which field, how its texts are translated, what one row is.
+"""The model of a mapping: which column sets which field, how its text is translated, and what a row describes.
 
-In: a cell's text. Out: what it says about fields (`Meaning`), "nothing" for the words that stand for not knowing, or `None`
-for a text that the mapping does not know. What one would get wrong: a text that nobody translated is never guessed and never
-taken for "not there"; `none`, `null` and `n/a` mean nothing unless the mapping says so. `parse_mapping` reads the written form.
+Unrecognised text is never guessed or treated as absent; `none`, `null` and `n/a` have no meaning unless the mapping gives them one.
+`parse_mapping.py` reads the YAML form.
 """
 
 from __future__ import annotations
@@ -18,34 +17,34 @@ from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, Field, fold, topics_in
 
 Meaning = Mapping[str, Value | _Absent]
-"""Field by full name -> its value, or `ABSENT` where it is known not to be there."""
+"""Values by full field name, with `ABSENT` for a field that is known to be absent."""
 
 NOTHING: Meaning = {}
 NO_VALUE = frozenset(
     {"none", "no", "null", "nil", "n/a", "na", "-", "?", "kein", "keine", "keins", "keines", "keiner", "ohne", "without", "nothing"}
 )
-"""Words that tools and people write where nothing is filled in; of a field of yes and no, `no` is its own word."""
+"""Words that mean "not filled in". For a Boolean field, `no` is a real value."""
 NO_CLUSTER = r"(?i)^(-+|–|\?|null|none|no|nein|n/a|#n/a|#nv|keine?r?|aucun|\(empty\)|stand-?alone)$"
-"""What stands in the column of clusters for a machine that is in none; Arrow and Python read it alike."""
+"""Matches a cluster cell that means "no cluster". Arrow and Python interpret the expression identically."""
 SAID_ABSENT = frozenset({"cluster.service", "cluster.validation", "nodes.hypervisor", "nodes.cloud"})
-"""Fields that have words of their own for "not there": `no cluster`, `never`, `physical`, `on premises`."""
+"""Fields with explicit words for absence: `no cluster`, `never`, `physical`, `on premises`."""
 NAME_OF_ITEM = "name"
 ITEMS_AT_MOST = 64
 EVERY_ITEM = 0
-"""In place of the number of an item: the column is about each of them."""
+"""The item number of a column that applies to all items."""
 _NT_SERVER = re.compile(r"Windows NT (?:Advanced )?Server.*?[ .](\d{4,5})\b")
-"""What Configuration Manager calls every Windows Server; only the build beside it tells the release."""
+"""Configuration Manager's name for every Windows Server; only the build number identifies the release."""
 WHOLE_WITH_POINT = re.compile(r"^([0-9]+)[.,](?:0|00|0000+)$")
 _MAY_LACK_ZERO = re.compile(r"(?<![\d.])\d+\.1$")
 _DECIMAL_COMMA = re.compile(r"(?<!\S)(\d\d?),(\d\d?)$")
 PLAIN_KINDS = ("text", "version", "integer")
-"""Kinds whose values are too many to be listed: read as they stand, unless the mapping translates them."""
+"""Kinds with too many values to list, which are read verbatim unless the mapping translates them."""
 
 
 class NamesTable(NamedTuple):
-    """Names that say several things at once, folded, with their meanings, and the fields they may give.
+    """Case-folded names that each set several fields.
 
-    `gives` are the fields that a text without an entry may give besides: it is read as a person would read it, for the first of them.
+    A text without an entry is parsed as an everyday name for the first field in `gives`, and can set any of those fields.
     """
 
     name: str
@@ -57,14 +56,14 @@ class NamesTable(NamedTuple):
         return in_order({field for meaning in self.entries.values() for field in meaning} | set(self.gives))
 
     def meaning(self, text: str, *, whole: bool = False) -> Meaning | None:
-        """Return what a name says, `None` for one that nobody knows, or that has unknown words beside it where it has to be `whole`."""
+        """Return the meaning of a name, or `None` if it is not recognised. With `whole`, every word must be recognised."""
         return self.entries.get(fold(text)) or (read_as_words(text, self.gives, whole=whole) if self.gives else None)
 
 
 class Column(NamedTuple):
-    """One column: the fields it may give (or `nodes.name`), its translations by folded text, and which item of a listing it is about.
+    """One mapped column: its possible fields (or `nodes.name`), its translations by folded text, and the list item that it describes.
 
-    `reads` are the fields that a text without a translation may give; `beside` is a column whose text stands behind each of its texts.
+    `reads` holds the fields that an untranslated text can set. `beside` is a column whose text is appended to this one's.
     """
 
     name: str
@@ -77,7 +76,7 @@ class Column(NamedTuple):
     reads: tuple[str, ...] = ()
     beside: str | None = None
     quiet: bool = False
-    """Whether texts that nobody knows are passed over, because the column holds much else."""
+    """Whether to ignore unrecognised text, because the column also contains unrelated values."""
     dates: str | None = None
     """The order of day, month and year in its dates, where the mapping states it."""
     otherwise: str | None = None
@@ -85,11 +84,11 @@ class Column(NamedTuple):
     of: str | None = None
     """The product or system whose releases the column holds as bare numbers."""
     rounded: bool = False
-    """Whether a workbook holds its versions as numbers, so that `8.1` may have been typed as `8.10`."""
+    """Whether a workbook stores its versions as numbers, so that `8.1` may have been typed as `8.10`."""
 
     @property
     def field(self) -> Field | None:
-        """The field whose own values the column holds, `None` for a column of names and for the name of an item."""
+        """The field whose values the column contains, or `None` for a column of names or of item names."""
         return FIELDS.get(self.fields[0]) if len(self.fields) == 1 else None
 
     @property
@@ -99,12 +98,12 @@ class Column(NamedTuple):
 
     @property
     def plain(self) -> bool:
-        """Whether its texts are taken as they stand: too many different ones to translate each."""
+        """Whether the texts are used verbatim, because there are too many distinct ones to translate."""
         few = self.field is not None and (self.field.kind not in PLAIN_KINDS or self.field.none_is is not None)
         return not self.translations and not few and len(self.fields) == 1
 
     def meaning(self, text: str) -> Meaning | None:
-        """Return what a cell says, `NOTHING` for a word that stands for not knowing, `None` for a text that is not known.
+        """Return the meaning of a cell: `NOTHING` for a word that means unknown, or `None` if the text is not recognised.
 
         >>> Column("cluster_sw", ("cluster.service",)).meaning(" MSCS ")
         {'cluster.service': 'mscs'}
@@ -126,7 +125,7 @@ class Column(NamedTuple):
         return read_as_words(text, self.fields, whole=True) if value is None else {self.field.name: value}
 
     def _named(self, text: str) -> Meaning | None:
-        """Return what a text says as a name, without a minor release that may have lost a zero."""
+        """Parse a text as a name, dropping a minor release that may have lost a trailing zero."""
         said = read_as_words(with_subject(self.of, text), self.reads)
         if said and self.rounded and _MAY_LACK_ZERO.search(text):
             return {field: value for field, value in said.items() if field != "nodes.os.minor_release"}
@@ -134,7 +133,7 @@ class Column(NamedTuple):
 
 
 class Each(NamedTuple):
-    """A column that holds a list: one item of `listing` an entry, with columns of its own."""
+    """A column that contains a list, with one item of `listing` per entry and its own columns."""
 
     name: str
     listing: str
@@ -143,10 +142,10 @@ class Each(NamedTuple):
 
 
 class Completeness(NamedTuple):
-    """How a row says that it names all items of a listing: always, by a word in a column, or by a column with their number.
+    """How a row shows that a listing is complete: always, by a flag column, or by a column with the item count.
 
-    Where one row is a node, a row that cannot be read may be a node of any deployment, so that "always" holds only while none is
-    lost, unless `despite_lost_rows`.
+    With one row per node, an unreadable row could be a node of any deployment. "Always" then holds only if no row is lost, unless
+    `despite_lost_rows` is set.
     """
 
     listing: str
@@ -159,7 +158,7 @@ class Completeness(NamedTuple):
 
 
 class Members(NamedTuple):
-    """A second file that says which node belongs to which cluster, for inventories of machines that do not."""
+    """A second file that assigns nodes to clusters, for inventories without a cluster column."""
 
     file: str
     node: str
@@ -168,7 +167,7 @@ class Members(NamedTuple):
 
 
 class Join(NamedTuple):
-    """A second sheet whose columns are read too: its row in which `matches` has the text of our `column`."""
+    """A second sheet to read, joined where its `matches` column equals the main table's `column`."""
 
     sheet: str
     column: str
@@ -177,7 +176,7 @@ class Join(NamedTuple):
 
 
 class InventoryMapping(NamedTuple):
-    """A mapping, read. `rows` is `deployment` or `node`; `key` are the columns that together name the deployment."""
+    """A parsed mapping. `rows` is `deployment` or `node`; the `key` columns together identify the deployment."""
 
     name: str
     rows: str
@@ -191,23 +190,23 @@ class InventoryMapping(NamedTuple):
     place: Place = Place("")
     sheet: str | None = None
     leave_out: tuple[tuple[str, frozenset[str]], ...] = ()
-    """Rows that are not judged: a column, and the words (folded) that it has in them."""
+    """Rows to exclude: a column, and the case-folded values that exclude a row."""
     members: Members | None = None
     everywhere: Meaning = MappingProxyType({})
-    """Facts of deployments and of nodes that hold wherever no column says anything."""
+    """Facts about deployments and nodes that apply wherever no column provides a value."""
     without_key: str | None = None
-    """What becomes of a machine whose row names no cluster; `None` sets the row aside as lost."""
+    """How to handle a machine without a cluster; `None` skips the row and counts it as lost."""
     instance: tuple[str, ...] = ()
     """The columns that tell apart several instances of one machine or cluster; each is a deployment."""
     join: Join | None = None
 
     @property
     def machine(self) -> str | None:
-        """The column that names the machine, where one row is one."""
+        """The column with the machine name, if each row is a machine."""
         return next((one.name for one in self.columns if one.fields == (f"nodes.{NAME_OF_ITEM}",) and one.item is None), None)
 
     def columns_read(self) -> dict[str, Place]:
-        """Return the columns of the inventory that the mapping reads, in its order, and where it first names each."""
+        """Return the inventory columns that the mapping reads, in order, with the location of the first reference to each."""
         read: dict[str, Place] = {}
         for name in (*self.key, *self.instance):
             read.setdefault(name, self.place)
@@ -227,7 +226,7 @@ class InventoryMapping(NamedTuple):
         return read
 
     def fields_of(self, listing: str | None) -> tuple[str, ...]:
-        """Return the fields that the mapping may give, of the whole deployment or of one listing, in the order of the catalogue."""
+        """Return the deployment's or a listing's fields that the mapping can set, in catalogue order."""
         columns = [*self.columns, *(column for each in self.lists for column in each.columns)]
         given = {field for column in columns for field in column.fields if listing_of(field) == listing}
         return in_order(given | {field for field in self.everywhere if listing_of(field) == listing})
@@ -246,10 +245,10 @@ class InventoryMapping(NamedTuple):
 
 
 def read_as_words(text: str, fields: tuple[str, ...], *, whole: bool = False) -> Meaning | None:
-    """Return what a text says of these fields, read for the first of them; `None` where it leaves anything open.
+    """Parse a text as an everyday name for the first field, and return the fields that it sets, or `None` if it is ambiguous.
 
-    An export is not mended: a wrong letter is counted among the texts that are not known. With `whole`, and for a single field, nothing may
-    be left over.
+    Spelling is not corrected in exports, so a typo counts as unrecognised. With `whole`, or for a single field, every word must be
+    recognised.
 
     >>> read_as_words("WSFC", ("cluster.service",))
     {'cluster.service': 'mscs'}
@@ -267,13 +266,13 @@ def read_as_words(text: str, fields: tuple[str, ...], *, whole: bool = False) ->
         return None
     said = {field: value for field, value in made.fields.items() if value is not ABSENT or field in SAID_ABSENT}
     if made.left and fields[0] in ("nodes.os.release", "workload.product") and fields[0] not in said:
-        # To know the "64-bit" of `Photon OS (64-bit)` is not to know the system.
+        # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
         return None
     return {field: said[field] for field in fields if field in said} or None
 
 
 def with_subject(subject: str | None, text: str) -> str:
-    """Return a bare version behind the name of what it is a version of; a text that begins with a word speaks for itself.
+    """Prefix a bare version with its product name. A text that starts with a word gets no prefix.
 
     >>> with_subject("A", "7,9"), with_subject("A", "B 7.9")
     ('A 7.9', 'B 7.9')
@@ -283,7 +282,7 @@ def with_subject(subject: str | None, text: str) -> str:
 
 
 def says_nothing(text: str) -> bool:
-    """Tell whether a text is one of those that stand for "not filled in".
+    """Whether a text means "not filled in".
 
     >>> says_nothing("n/a"), says_nothing("--"), says_nothing("0")
     (True, True, False)
@@ -292,7 +291,7 @@ def says_nothing(text: str) -> bool:
 
 
 def label_column(label: str) -> str:
-    """Return the column of the normal form that carries a label: something to group by, which no clause reads."""
+    """Return the normal-form column for a label, which is used only for grouping."""
     return f"{label}|label"
 
 
@@ -307,20 +306,20 @@ def listing_of(field: str) -> str | None:
 
 
 def is_name_of_item(field: str) -> bool:
-    """Tell whether this is the name of an item (`nodes.name`), which is not a fact about it."""
+    """Whether this is an item's name (`nodes.name`), as opposed to a fact about the item."""
     return field not in FIELDS and field.partition(".")[2] == NAME_OF_ITEM and listing_of(field) is not None
 
 
 def absent_value(field: str) -> Value | _Absent:
-    """Return what "not there" means for a field: no service pack is service pack 0."""
+    """Return the value that represents absence for a field; for example, no service pack is service pack 0."""
     none_is = FIELDS[field].none_is
     return ABSENT if none_is is None else none_is
 
 
 def own_value(field: Field, text: str, dates: str | None = None) -> Value | None:
-    """Return the value that a cell writes in the field's own words, `None` if it is none of them.
+    """Parse a cell as a canonical value of the field, or return `None`.
 
-    `dates` is the order of day, month and year; without it only `2026-01-31` is a date.
+    `dates` is the order of day, month and year; without it, the year must come first.
 
     >>> own_value(FIELDS["contracts.until"], "2026-01-31 00:00:00")
     '2026-01-31'
@@ -340,7 +339,7 @@ def own_value(field: Field, text: str, dates: str | None = None) -> Value | None
     if written == "none":
         return None
     if field.kind == "integer":
-        # A column of numbers with gaps is exported as `1.0`, or `1,0`, by many tools; `1.000` may be a thousand.
+        # Many tools export an integer column with gaps as `1.0` or `1,0`; `1.000`, however, may mean a thousand.
         written = WHOLE_WITH_POINT.sub(r"\1", written)
     try:
         value = field.parse(written)
@@ -350,7 +349,7 @@ def own_value(field: Field, text: str, dates: str | None = None) -> Value | None
 
 
 def _day(written: str, order: str | None) -> str:
-    """Return a day as year-month-day; what follows it may only be a time."""
+    """Convert a date, optionally followed by a time, to ISO format."""
     found = re.fullmatch(r"(\d{1,4})[-./ ](\d{1,2})[-./ ](\d{2,4})(?:[ T,]+[\d:.]+(?: ?[AaPp][Mm])?)?", written)
     if found is None or (order is None and len(found[1]) != 4):
         return written

@@ -1,7 +1,6 @@
-"""Mapping files, and the tables of names that ship -> values of the core.
+"""Load mapping files and the built-in name tables.
 
-In: the file that a user wrote, and `names/*.yaml` of this package. Out: `InventoryMapping`, or `MappingError` with all problems.
-A table of the mapping that has the name of one that ships adds to it.
+A table in a mapping extends the built-in table of the same name. `MappingError` reports all problems of a file at once.
 """
 
 from __future__ import annotations
@@ -32,12 +31,12 @@ READ_AS_WORDS = {
     "domain-roles": ("nodes.domain_role",),
     "exchange-editions": ("workload.edition",),
 }  # fmt: skip
-"""Tables whose texts are read as a person reads them, by the one table of names, and the fields that they may give."""
+"""The built-in tables that recognise everyday names, and the fields that each can set."""
 
 
 @lru_cache(maxsize=1)
 def load_names() -> MappingProxyType[str, NamesTable]:
-    """Return the tables of names that ship, by their names."""
+    """Return the built-in name tables, by name."""
     problems = Problems()
     tables = {name: NamesTable(name, {}, fields) for name, fields in READ_AS_WORDS.items()}
     path = SHIPPED_NAMES / "linux-releases.yaml"
@@ -60,7 +59,7 @@ def load_mapping(path: Path) -> InventoryMapping:
 
 
 def read_mapping(data: bytes | str, file: str) -> InventoryMapping:
-    """Return the mapping that a text writes; raise `MappingError` with all its problems."""
+    """Parse the text of a mapping; raise `MappingError` with all its problems."""
     problems = Problems()
     tree, found = read_marked(data, file)
     problems.extend(found)

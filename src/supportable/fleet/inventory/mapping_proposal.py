@@ -1,7 +1,6 @@
-"""What the columns of an inventory look like -> a mapping to start from, as YAML with comments.
+"""Generate a starter mapping, as YAML with comments, from column profiles and sample rows.
 
-In: name, type and most frequent values of each column, and rows. Out: a text. What one would get wrong: it proposes only what names and
-values show; texts that nobody knows stand below `names:` with room for what they are.
+It proposes only what the headers and values show. Unrecognised texts are listed under `names:` for the user to fill in.
 """
 
 from __future__ import annotations
@@ -48,11 +47,11 @@ _ASKED = {
     "nodes.os.extended_support": ("none", _BOUGHT),
     "workload.extended_support": ("none", _BOUGHT),
 }
-"""Facts that are often the same for a whole fleet: the answer that is offered, and the question."""
+"""Facts that are often the same for a whole fleet, each with the suggested value and the question."""
 _DAY = re.compile(r"(\d\d?)([-./])(\d\d?)\2\d\d")
 _LABELS = ("customer", "environment")
 _INSTANCES_AT_MOST = 8
-"""With more rows a machine, the inventory lists all installed software, in which a client library is called like its server."""
+"""With more rows per machine, the inventory lists all installed software, where client libraries are named like servers."""
 _NO_NAME = re.compile(r"(?i)[\d.:/,; ]+|[\da-f:-]{17,}")
 """Numbers, addresses and UUIDs."""
 
@@ -64,10 +63,10 @@ def proposed_mapping(
     rows: Sequence[Row] = (),
     hosts: tuple[Join, str] | None = None,
 ) -> str:
-    """Return a mapping to start from, as YAML text. `hosts` is the sheet of the machines' hosts, and the column of their version."""
+    """Return a starter mapping as YAML. `hosts` is the join to the sheet of hosts, and its version column."""
     headers = [look.name for look in looks]
     roles, hypervisor = roles_by_looks(looks, tables), tool_of(headers).hypervisor
-    # The many columns of a hypervisor's list are about its side of a machine: its cluster, and the version of its manager.
+    # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
     roles, others, spread = _with_items(roles, {look.name: None if hypervisor else proposal_of(look, tables) for look in looks})
     readings = _readings(roles, tables, rows, headers)
     doubted = doubted_clusters(roles, rows, _releases("system", readings, tables, rows), headers)
@@ -135,7 +134,7 @@ def _columns(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
 def _readings(
     roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
 ) -> dict[str, Reading]:
-    """Return the best reading of each role that has one; no column is read for two."""
+    """Return the best reading for each role that has one. No column is used for two roles."""
     found: dict[str, Reading] = {}
     for role, table in TABLES.items():
         taken = {column for one in found.values() for column in (one.column, *one.more.values())}
@@ -169,7 +168,7 @@ def _instance(
 
 
 def _cluster_name(column: str, rows: Sequence[Row]) -> dict[str, Line]:
-    """Return the line by which a cluster of which one node is listed is known to be a cluster."""
+    """Map the key to `cluster.name`, so that a cluster with only one listed node is still known to be a cluster."""
     none = sorted({text for row in rows if (text := row[column]) and not names_cluster(text)})
     gives = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, none))}]}}" if none else "cluster.name"
     return {column: Line(gives, comment="delete this line if you change the key")}
@@ -181,7 +180,7 @@ def _join_line(join: Join) -> str:
 
 
 def _release_offers(free: Sequence[ColumnLook], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
-    """Where no release is read: ask what the bare versions of a column are releases of."""
+    """If no release was found, suggest the products to which a column's bare versions could belong."""
     found = []
     for look in (one for one in free if one.values and version_columns([one.name])):
         for role in RELEASES:
@@ -199,7 +198,7 @@ def _key_lines(
     looks: Sequence[ColumnLook],
     doubted: Mapping[str, str],
 ) -> list[str]:
-    """The key; where no column is called like a cluster, those whose values stand in a few rows each are offered."""
+    """Return the key lines. Without a cluster-like header, suggest columns whose values each occur in a few rows."""
     if not key.key:
         return ["# key: COLUMN   # the column that identifies the deployment; none was recognised"]
     found = [f"key: {keys_text(key.key)}   # {key.why}"]
@@ -208,7 +207,7 @@ def _key_lines(
     found += [f"# key: {key_text(column)}   # not used: {why}" for column, why in doubted.items()]
     if key.machine in key.key:
         known = {name for names in roles.values() for name in names}
-        # Where the headers are understood, a few different values are rather a kind or a place.
+        # If the headers are recognised, a column with very few distinct values is more likely a type or a location.
         least = 4 if roles.get("machine") else 1
         few = [one for one in free if one.name not in known and one.different > least and 1.5 <= one.filled / one.different <= 8]
         few = [one for one in few if not any(_NO_NAME.fullmatch(text) for text, _ in one.values)]
@@ -219,7 +218,7 @@ def _key_lines(
 
 
 def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool) -> list[str]:
-    """Ask once for what most answers would wait for, and no column gives."""
+    """Ask once for the facts that most answers need and no column provides."""
     given = " ".join(line.gives for line in lines)
     wanted = {
         "cluster.service": clusters and "cluster-services" not in given,
@@ -229,7 +228,7 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
     }
     asked = {field: _ASKED[field] for field, lacking in wanted.items() if lacking and field not in given}
     sure = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
-    # Beside a column of hypervisors only virtual machines get one, and a machine whose host is not listed is one too.
+    # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
     sure += ["nodes.virtual: true"] if hypervisor and "hypervisors" in given else []
     found = [f"# {question}" for question in dict.fromkeys(question for _, question in asked.values())]
     if asked:
@@ -241,7 +240,7 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
 
 
 def _dates(looks: Sequence[ColumnLook], lines: Mapping[str, Line]) -> list[str]:
-    """State how days are written where a day above 12 shows it, and ask where none does."""
+    """Set the date format if a day above 12 reveals it, and otherwise ask."""
     days = [found for look in looks if look.name in lines for text, _ in look.values if (found := _DAY.match(text))]
     if not days or not any("_on" in line.gives or ".until" in line.gives for line in lines.values()):
         return []
@@ -253,7 +252,7 @@ def _dates(looks: Sequence[ColumnLook], lines: Mapping[str, Line]) -> list[str]:
 def _key_by_looks(
     looks: Sequence[ColumnLook], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool
 ) -> KeyProposal:
-    """The key where the rows of roles are not known: a column called so, or the first one in which no value stands twice."""
+    """Choose a key from the profiles alone: a column with a cluster header, or else the first with unique values."""
     filled = {look.name: look for look in looks if look.filled}
     hosts = [name for name, one in others.items() if one is not None and one.field == "nodes.name" and one.item is None and name in filled]
     named = [name for name in roles.get("cluster", ()) if name in filled and name not in hosts]
@@ -270,7 +269,7 @@ def _key_by_looks(
 
 
 def _names(lines: Iterable[Line]) -> list[str]:
-    """The texts that nobody knows, to be filled in: an empty one stays unknown."""
+    """List the unrecognised texts for the user to fill in; an empty entry stays unknown."""
     asked_of: dict[str, dict[str, tuple[str, int]]] = {}
     for line in lines:
         for text, rows in line.strange if line.table is not None else ():
@@ -288,14 +287,14 @@ def _names(lines: Iterable[Line]) -> list[str]:
 
 
 def _remark(line: Line) -> str:
-    """Return the comment of a line; for a column of one field, ask for the words that nobody knows."""
+    """Return the comment for a line. For a single-field column, it lists the unrecognised values."""
     if line.table is not None or not line.strange:
         return f"   # {line.comment}" if line.comment else ""
     return f"   # not recognised: {_shown(line.strange)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
 def _numbers(name: str, looks: Sequence[ColumnLook]) -> bool:
-    """Whether most cells of a column are whole numbers: one odd cell is reported, and does not cost the column."""
+    """Whether most cells of a column are integers. An odd cell is reported later and does not disqualify the column."""
     values = next(look.values for look in looks if look.name == name)
     return sum(rows if text.isdigit() or WHOLE_WITH_POINT.match(text) else -rows for text, rows in values) > 0
 

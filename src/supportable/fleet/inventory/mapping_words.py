@@ -1,4 +1,4 @@
-"""A key of a written mapping -> the word, words or pairs behind it; what has another shape is a problem."""
+"""Read scalars, lists and pairs from the YAML tree of a mapping, recording a problem for any other shape."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
 def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
-    """Return the word, or the list of words, behind a key."""
+    """Return the scalar, or list of scalars, under a key."""
     node = table.get(key)
     if node is None:
         return ()
@@ -32,7 +32,7 @@ def words_by_word(table: Table, key: str, problems: Problems) -> dict[str, str]:
 
 
 def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:
-    """Return the keys and values behind a key; none where it is left out."""
+    """Return the key-value pairs under a key; empty if the key is missing."""
     node = table.get(key)
     if node is None or (isinstance(node, Scalar) and not node.text):
         return []
@@ -43,7 +43,7 @@ def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
 
 
 def word_at(table: Table, key: str, problems: Problems, among: tuple[str, ...] = ()) -> str:
-    """Return the one word that must stand behind a key."""
+    """Return the required scalar under a key."""
     node = needed(table, key, problems, f"write `{key}: {among[0]}`" if among else None)
     text = node.text if node is not None else ""
     return one_of(text, among, table, key, problems) if among else text

@@ -1,7 +1,7 @@
-"""Which cluster a machine belongs to, where a second file says so: lists of machines seldom name their failover cluster.
+"""Assign machines to clusters from a second file, because lists of machines rarely include the failover cluster.
 
-In: the file that the mapping names, and machines. Out: the key of each: its cluster, or the machine itself where no cluster has it. What
-one would get wrong: `EX1.corp.example` and `ex1` are one machine; one that is named for two clusters belongs to none of them for sure.
+A machine in no cluster is its own key. `EX1.corp.example` and `ex1` are the same machine. A machine listed in two clusters is assigned to
+neither.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class ClusterOf:
             raise InventoryError(f"more than {_AT_MOST} machines", told.place, "join the two files in a database first")
 
     def keys(self, machines: Any) -> Any:
-        """Return the key of each machine, NULL for one that is named for two clusters."""
+        """Return the key of each machine, or NULL if it is listed in two clusters."""
         import pyarrow
 
         encoded = machines.dictionary_encode()

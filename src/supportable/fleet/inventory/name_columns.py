@@ -1,7 +1,7 @@
-"""The columns that may name a system, an application, the cluster software or the hypervisor -> the one whose values yield most.
+"""Choose the column that best identifies the operating system, application, cluster software or hypervisor.
 
-Each way to read them is tried on the rows: a column alone, with a column of versions, or bare versions with a name from the headers. What
-one would get wrong: `7.9` is a release of several systems, so the values alone never say of which.
+Each reading is tried on the rows: a column alone, a column with a version column, or bare versions with a product name from the headers.
+Bare versions never identify a product by themselves, because `7.9` is a release of several systems.
 """
 
 from __future__ import annotations
@@ -22,17 +22,17 @@ RELEASES = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
 _INSTANCES_TRIED = 50
 _MOST = 0.6
-"""A name for bare versions has to fit this share of them."""
+"""The share of bare versions that a product name must fit."""
 
 
 class Reading(NamedTuple):
-    """A column, the keys that the mapping has beside it (`with`, `or`, `of`), and the texts that nobody knows, with their rows."""
+    """A column, its extra mapping keys (`with`, `or`, `of`), and its unrecognised texts with row counts."""
 
     column: str
     more: Mapping[str, str] = {}
     strange: tuple[tuple[str, int], ...] = ()
     releases: int = 0
-    """In how many rows it gives a release."""
+    """The number of rows for which it yields a release."""
 
     def text(self, row: Row) -> str | None:
         """Return the text that is read in a row."""
@@ -43,7 +43,7 @@ class Reading(NamedTuple):
 def best_reading(
     role: str, roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row], headers: Sequence[str]
 ) -> Reading | None:
-    """Return the reading that gives most releases, then most names, then most facts. A header that says so counts double."""
+    """Return the reading that yields the most releases, then names, then facts. A matching header doubles the score."""
     called = roles_of(headers)
     main = set(table.gives if role == "platform" else table.gives[:1])
     best, most = None, (-1, 0, 0)
@@ -64,13 +64,13 @@ def best_reading(
 def _ways(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str]) -> Iterator[Reading]:
     columns = [*roles.get(role, ()), *(roles.get("hardware", ()) if role == "platform" else ())]
     if role == "system" and len(columns) > 1 and all(tool_of([one]).hypervisor for one in columns[:2]) and tool_of(headers).hypervisor:
-        # What runs in the machine knows best; one that is switched off has only what it was made for.
+        # Prefer the system that the guest reports; a powered-off machine has only its configured system.
         yield Reading(columns[0], {"or": columns[1]})
         return
     yield from map(Reading, columns)
     yield from (Reading(one, {"with": other}) for one in columns for other in roles.get(f"{role} version", ()) if other != one)
     if role == "platform":
-        # `Virtual Machine` is Hyper-V only beside `Microsoft Corporation`.
+        # `Virtual Machine` means Hyper-V only together with `Microsoft Corporation`.
         makers = roles.get("maker", ())
         yield from (Reading(one, {"with": other}) for one in makers for other in roles.get("hardware", ()) if other not in makers)
 
@@ -81,16 +81,16 @@ def _meanings(way: Reading, table: NamesTable, rows: Sequence[Row]) -> list[tupl
 
 
 def version_columns(headers: Sequence[str]) -> list[str]:
-    """Return the columns that are called like a version of something that runs today."""
+    """Return the columns whose header suggests the version of something that currently runs."""
     return [name for name in headers if subject_of(name, "version") is not None and not is_planned(name)]
 
 
 def _bare_readings(
     role: str, roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row], headers: Sequence[str]
 ) -> Iterator[Reading]:
-    """Yield the columns of versions that are releases of what their own header, another header or the tool names."""
+    """Yield readings of version columns whose product is identified by their header, another header or the exporting tool."""
     tool = tool_of(headers)
-    # An instance is often called after its product, and so is the header above it.
+    # Instances, and the header of their column, are often named after the product.
     called = [text for name in roles.get("instance", ()) for text in (name, *(row[name] for row in rows[:_INSTANCES_TRIED])) if text]
     everywhere = [tool.system] if role == "system" else [tool.product, *(_product_in(text, table) for text in dict.fromkeys(called))]
     for column in (name for name in version_columns(headers) if rows and name in rows[0]):
@@ -103,7 +103,7 @@ def _bare_readings(
 
 
 def _fitting(role: str, way: Reading, table: NamesTable, rows: Sequence[Row]) -> Reading | None:
-    """Return a reading of bare versions with its yield, if most of them are releases of its subject and nothing is left over."""
+    """Return a reading of bare versions with its release count, if most are fully recognised as releases of its product."""
     texts = _meanings(way, table, rows)
     sound = {text for text, _, meaning in texts if RELEASES[role] in meaning and table.meaning(text, whole=True)}
     releases = sum(count for text, count, _ in texts if text in sound)
@@ -116,7 +116,7 @@ def _product_in(header: str, table: NamesTable) -> str | None:
 
 
 def possible_subjects(role: str, look: ColumnLook, table: NamesTable) -> list[str]:
-    """Return the systems, or products, of which the bare versions of a column may be releases."""
+    """Return the systems or products to which a column's bare versions could belong."""
     field = FIELDS[RELEASES[role]]
     systems = (name_of(field.name, family[-1]).rsplit(" ", 1)[0] for family in field.families)
     names = dict.fromkeys(systems if role == "system" else (name_of("workload.product", product) for product in field.family_names))

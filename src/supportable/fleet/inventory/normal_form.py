@@ -1,7 +1,6 @@
-"""A fleet that is in the normal form already: Parquet files, read as they stand, without a mapping.
+"""Read Parquet files that are already in the normal form, without a mapping.
 
-In: a Parquet file, a folder or a glob. Out: the record batches that `fleet/inventory/normalise.py: Fleet` gives, and the same report. What
-one would get wrong: keys are taken at their word; two rows of one key are two deployments here, while a mapping would make one of them.
+Keys are used as they are: two rows with the same key are two deployments here, whereas a mapping would merge them.
 """
 
 from __future__ import annotations
@@ -65,7 +64,7 @@ class NormalFleet:
 
 
 def report_of_normal(rows: int) -> InventoryReport:
-    """Return the report of so many rows in the normal form, which somebody else read."""
+    """Return the report for normalised rows that were read elsewhere, such as on Spark."""
     tally = Tally()
     tally.rows = tally.deployments = rows
     return tally.report()
@@ -74,7 +73,7 @@ def report_of_normal(rows: int) -> InventoryReport:
 def _files(where: str) -> list[str]:
     path = Path(where)
     if path.is_dir():
-        # What begins with a dot or an underscore is no data for Spark either: marks, and what is not written whole.
+        # Like Spark, skip names that start with a dot or an underscore: they are markers or unfinished files.
         found = [one for one in path.rglob("*.parquet") if not any(part[0] in "._" for part in one.relative_to(path).parts)]
         names = [str(one) for one in found if one.is_file()]
     else:

@@ -1,8 +1,7 @@
-"""An inventory and a mapping -> the normal form of a fleet, in Arrow record batches, and a report of what became of the rows.
+"""Convert an inventory to the normal form (`fleet/rows.py`, plus `LABEL|label` columns), as Arrow record batches.
 
-In: an open inventory. Out: batches of the columns that `fleet/rows.py` describes, plus `LABEL|label`. What one would get wrong:
-rows of nodes come out sorted by key, rows of deployments as they stand with those that share a key last; rows of one key are
-one deployment, whose fact is unknown where they disagree; and the report is whole only when all batches were taken.
+Node rows come out sorted by key. Deployment rows keep their order, with merged duplicates last. The report is complete only after all
+batches have been consumed.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ class Fleet(MappedRows):
 
 
 def _without_release(batch: Any) -> int:
-    """Return how many deployments of a batch have no release of an application, and none of a system. Hosts have no system."""
+    """Count the deployments with neither an application nor an operating system release. An absent system (a host) counts as known."""
     import numpy
     import pyarrow.compute as pc
 

@@ -1,7 +1,6 @@
-"""A written mapping, or a written table of names -> `InventoryMapping`, `NamesTable`, and every problem found.
+"""Parse the YAML tree of a mapping or a name table, collecting every problem.
 
-In: trees with places. Out: values; what cannot be read is left out and is a problem, so that reading goes on. What one would
-get wrong: a mapping with a problem is not to be used, even though a value comes back.
+Invalid parts are omitted so that parsing can continue. A mapping with problems must not be used, even though a value is returned.
 """
 
 from __future__ import annotations
@@ -33,7 +32,7 @@ from supportable.fleet.inventory.mapping_words import pairs_at, word_at, words_a
 WITHOUT_KEY = ("alone", "above", "left-out")
 ROWS = ("deployment", "node")
 ENCODINGS = ("utf-8", "windows-1252", "latin-1", "utf-16")
-"""Those that a hint names; any other that Python knows will do."""
+"""The encodings suggested in hints; any other that Python supports is also accepted."""
 _TOP = (
     "mapping", "rows", "key", "without_key", "clusters", "complete", "labels", "leave_out", "everywhere", "csv", "sheet", "dates",
     "columns", "names", "instance", "join",
@@ -49,7 +48,7 @@ _TRUTHS = {"true": True, "false": False}
 
 
 def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping | None:
-    """Return the mapping that a tree writes, over the tables of names that ship."""
+    """Parse a mapping on top of the built-in name tables."""
     if not isinstance(tree, Table):
         problems.say(
             "a mapping file must consist of keys and values",
@@ -92,7 +91,7 @@ def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Probl
 
 
 def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
-    """Return a table of names that ships: each entry names its source and the place in it."""
+    """Parse a built-in name table, in which each entry cites a source and a location in it."""
     if not isinstance(tree, Table):
         problems.say("a name table must consist of keys and values", tree.place, "start with `names: NAME`")
         return None
@@ -132,7 +131,7 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
 
 
 def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) -> dict[str, NamesTable]:
-    """The tables of names: those that ship, each with the mapping's own entries on top."""
+    """Return the built-in name tables, extended with the mapping's own entries."""
     tables = dict(shipped)
     for key, node in pairs_at(tree, "names", problems):
         if not isinstance(node, Table):
@@ -148,7 +147,7 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
             elif not isinstance(gives, Scalar) or (gives.text and not before.gives):
                 problems.say(f"the name `{name.text}` sets no fields", gives.place, "write `{FIELD: VALUE}`")
             elif gives.text:
-                # In the words that people use; nothing behind a name is a question that is still open.
+                # An everyday product name. An empty entry is an unanswered question and stays unknown.
                 said = before.meaning(gives.text, whole=True)
                 if said is None:
                     problems.say(
@@ -160,7 +159,7 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
 
 
 def _meaning(gives: Table, problems: Problems) -> Meaning:
-    """The fields that one name gives; they all belong to the whole deployment, or all to one listing."""
+    """Parse the fields that one name sets; all must belong to the deployment, or all to one listing."""
     meaning: dict[str, Value | _Absent] = {}
     if not gives.pairs:
         problems.say("this name sets no fields", gives.place, "write `{FIELD: VALUE}`")
@@ -272,7 +271,7 @@ def _column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems:
 def _column_of_names(
     key: Scalar, node: Table, tables: Mapping[str, NamesTable], unknown: frozenset[str], item: int | None, problems: Problems
 ) -> Column | None:
-    """A column whose texts give several fields at once."""
+    """Parse a column that sets several fields through a name table."""
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
             problems.say(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
@@ -332,12 +331,12 @@ def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness,
 
 
 def _check_together(made: InventoryMapping, problems: Problems) -> None:
-    """What is wrong only when two parts are read together."""
+    """Check the constraints that involve several parts of the mapping."""
     given: dict[tuple[str, int | None], Column] = {}
     for column in made.columns:
         for field in column.fields:
             first = given.setdefault((field, column.item), column)
-            # Several columns may say the same thing in part (a name and a service pack); two columns for one field alone are a slip.
+            # Columns may overlap in part (a name and a service pack), but two single-field columns for one field are a mistake.
             if first is not column and len(first.fields) == len(column.fields) == 1:
                 hint = f"the column `{first.name}` sets it on line {first.place.line}; keep one of them"
                 problems.say(f"`{field}` is set by two columns", column.place, hint)
@@ -401,11 +400,11 @@ def _dates(tree: Table, problems: Problems) -> str | None:
 
 
 def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problems) -> Meaning:
-    """Facts that no column gives, in the field's own words or in those that people use."""
+    """Parse the facts for the whole fleet, in canonical or everyday spelling."""
     found: dict[str, Value | _Absent] = {}
     for key, node in pairs_at(tree, "everywhere", problems):
         field = _field(key, problems)
-        # Nothing behind a field is a question that is still open.
+        # An empty value is an unanswered question and is ignored.
         if field is None or (isinstance(node, Scalar) and not node.text):
             continue
         text = node.text if isinstance(node, Scalar) else "none"
@@ -466,7 +465,7 @@ def _field(key: Scalar, problems: Problems) -> Field | None:
 
 
 def _value(field: Field, node: Node, problems: Problems) -> Value | _Absent | None:
-    """The value of a field as a mapping writes it: `none` without quotes says that it is known not to be there."""
+    """Parse the value of a field. An unquoted `none` means that it is known to be absent."""
     if not isinstance(node, Scalar):
         problems.say(f"`{field.name}` takes one value", node.place, field.meaning)
         return None

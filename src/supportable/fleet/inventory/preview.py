@@ -1,4 +1,4 @@
-"""The first rows of an inventory -> the clusters that each column would make as the key, for somebody to choose by."""
+"""Preview the clusters that each candidate key would form from the first rows, to help the user choose a key."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
         return []
     columns = list(dict.fromkeys([*mapping.key, *filter(None, [mapping.machine]), *list(inventory.columns())[:_COLUMNS_AT_MOST]]))
     rows = rows_of(inventory, columns, ROWS_AT_MOST)
-    # Such a key gives an empty cell the cluster above it, so its own cells do not show the clusters.
+    # With `without_key: above`, the key's own cells do not show the clusters.
     hidden = mapping.key if mapping.without_key == "above" else None
     keys = [key for key in dict.fromkeys([mapping.key, *((name,) for name in columns)]) if key != hidden]
     return [found for key in keys if mapping.machine not in key and (found := _preview(key, mapping.machine, rows)) is not None]

@@ -1,7 +1,7 @@
-"""What became of the rows of an inventory: how many, which were set aside and why, which names nobody knew.
+"""The data-quality report of an inventory: row counts, skipped rows, unrecognised values and conflicts.
 
-In: what the stages of reading say while they work. Out: `InventoryReport`. What one would get wrong: the report is complete only
-when all batches were read; but for the keys of rows that disagree it stays small, and says where it stopped counting one by one.
+The report is complete only after all batches have been read. Its size is bounded, and it states where it stops listing examples. Only
+`Tally.disputed` grows with the inventory.
 """
 
 from __future__ import annotations
@@ -26,14 +26,14 @@ GROUPING_NOTES = {
 
 
 class SetAside(NamedTuple):
-    """One row or broken line that was not taken, where it stands, and why."""
+    """A skipped row or malformed line, with its location and the reason."""
 
     place: Place
     reason: str
 
 
 class UnknownName(NamedTuple):
-    """A text that the mapping does not know, in which column, and in how many rows."""
+    """An unrecognised text, with its column and row count."""
 
     column: str
     text: str
@@ -41,7 +41,7 @@ class UnknownName(NamedTuple):
 
 
 class DuplicateKey(NamedTuple):
-    """A key that several rows of deployments share, or (`item`) one node that several rows name."""
+    """A key shared by several deployment rows, or a node (`item`) that appears in several rows."""
 
     key: str
     rows: int
@@ -49,7 +49,7 @@ class DuplicateKey(NamedTuple):
 
 
 class InventoryReport(NamedTuple):
-    """What became of the rows. Lists are cut at `EXAMPLES_AT_MOST`; the numbers beside them are whole."""
+    """The outcome of reading an inventory. Lists are truncated at `EXAMPLES_AT_MOST`; the counts are exact."""
 
     rows: int
     deployments: int
@@ -58,30 +58,30 @@ class InventoryReport(NamedTuple):
     reasons: tuple[tuple[str, int], ...]
     unknown_names: tuple[UnknownName, ...]
     unknown_cells: int
-    """Cells whose text the mapping does not know: each is an unknown fact."""
+    """The number of cells with unrecognised text; each is an unknown fact."""
     names_not_listed: int
     """Cells with unknown texts beyond the first `DIFFERENT_AT_MOST` different ones."""
     duplicates: int
-    """Keys, and nodes of one deployment, that several rows name."""
+    """The number of keys, and nodes within a deployment, that appear in several rows."""
     duplicate_keys: tuple[DuplicateKey, ...]
     disagreements: tuple[tuple[str, int], ...]
-    """Field -> in how many deployments (or nodes) rows or columns disagree on it; the fact is unknown there."""
+    """For each field, the number of deployments or nodes whose rows or columns disagree on it."""
     lists_in_doubt: int
-    """Deployments whose list of nodes is not taken for complete, because a row that was set aside may be one of its nodes."""
+    """The number of deployments whose node list is not treated as complete, because a skipped row could be one of its nodes."""
     columns_not_mapped: tuple[str, ...]
     files_ignored: tuple[str, ...]
     notes: tuple[str, ...] = ()
-    """What was understood of the form of the files: an encoding, a sheet, a header that is not the first line."""
+    """Remarks on how the files were read, such as the encoding, the sheet or the position of the header."""
     without_release: int = 0
-    """Deployments of which neither the release of a system nor that of an application was read."""
+    """The number of deployments with neither an operating system nor an application release."""
     likely_column: str | None = None
-    """Where no release was read at all: the column that seems to hold them."""
+    """If no release was found at all, the column that appears to contain releases."""
     grouping: frozenset[str] = frozenset()
     """The keys of `GROUPING_NOTES` that apply; empty if every deployment is a cluster."""
 
 
 class Tally:
-    """The counts so far."""
+    """The running counts while an inventory is read."""
 
     def __init__(self, columns_not_mapped: Iterable[str] = (), files_ignored: Iterable[str] = ()) -> None:
         self.rows = 0
@@ -93,7 +93,7 @@ class Tally:
         self._notes: dict[str, None] = {}
         self._grouping: set[str] = set()
         self.lost = False
-        """Whether any row was set aside that may have been a node."""
+        """Whether any skipped row could have been a node."""
         self._unknown: Counter[tuple[str, str]] = Counter()
         self._not_listed = 0
         self._duplicates = 0
@@ -101,13 +101,13 @@ class Tally:
         self._duplicate_keys: list[DuplicateKey] = []
         self._disagreements: Counter[str] = Counter()
         self.disputed: dict[str, frozenset[str]] = {}
-        """Key -> the fields on which its rows disagree, or say what nobody knows: no answer may take them for ordinary."""
+        """For each key, the fields with conflicting or unrecognised values, for which no default may be assumed."""
         self._disputes: dict[frozenset[str], frozenset[str]] = {}
         self._not_mapped = tuple(columns_not_mapped)
         self._ignored = tuple(files_ignored)
 
     def note(self, text: str) -> None:
-        """Note what was understood of the form of a file."""
+        """Record a remark on how a file was read."""
         self._notes[text] = None
 
     def note_grouping(self, case: str) -> None:
@@ -116,28 +116,28 @@ class Tally:
         self.note(GROUPING_NOTES[case])
 
     def set_aside(self, place: Place, reason: str, kind: str | None = None, rows: int = 1, *, lost: bool = True) -> None:
-        """Note a row that was not taken; reasons of one kind are counted together. Titles, totals and empty rows are no loss."""
+        """Record a skipped row; rows with the same `kind` are counted together. Titles, totals and empty rows are not `lost`."""
         self._reasons[kind or reason] += rows
         self.lost |= lost
         if len(self._aside) < EXAMPLES_AT_MOST:
             self._aside.append(SetAside(place, reason))
 
     def count_aside(self, kind: str, rows: int, *, lost: bool = True) -> None:
-        """Note rows that were not taken, beyond those that are listed."""
+        """Count skipped rows without listing them."""
         self._reasons[kind] += rows
         self.lost |= lost
 
     @property
     def room(self) -> int:
-        """How many more examples are listed."""
+        """How many more examples can be listed."""
         return EXAMPLES_AT_MOST - len(self._aside)
 
     def withdraw(self, deployments: int) -> None:
-        """Note deployments whose list of nodes may lack a row that was set aside."""
+        """Record deployments whose node list may be missing a skipped row."""
         self._in_doubt += deployments
 
     def unknown(self, column: str, text: str, rows: int) -> None:
-        """Note a text that the mapping does not know."""
+        """Record an unrecognised text."""
         key = (column, text[:SHOWN_AT_MOST])
         if key in self._unknown or len(self._unknown) < DIFFERENT_AT_MOST:
             self._unknown[key] += rows
@@ -145,7 +145,7 @@ class Tally:
             self._not_listed += rows
 
     def duplicate(self, key: str, rows: int, item: str | None = None) -> None:
-        """Note a key, or a node, that several rows name."""
+        """Record a key or node that appears in several rows."""
         self._duplicates += 1
         if len(self._duplicate_keys) < EXAMPLES_AT_MOST:
             self._duplicate_keys.append(DuplicateKey(key, rows, item))
@@ -156,7 +156,7 @@ class Tally:
             self._disagreements[field] += times
 
     def dispute(self, field: str, keys: Iterable[str]) -> None:
-        """Note the deployments whose rows disagree on a field, or say of it what nobody knows."""
+        """Record the deployments that have conflicting or unrecognised values for a field."""
         for key in keys:
             fields = frozenset((field, *self.disputed.get(key, ())))
             self.disputed[key] = self._disputes.setdefault(fields, fields)

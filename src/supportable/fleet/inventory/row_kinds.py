@@ -1,8 +1,7 @@
-"""Rows of a spreadsheet that describe nothing: empty ones, totals, footers, lines that part others; and rows that the mapping leaves out.
+"""Filter out rows without data (empty rows, totals, footers, separators) and rows that the mapping excludes.
 
-In: a batch of the columns that a mapping reads, with the keys of its rows. Out: which rows are to be taken; the tally counts the others.
-What one would get wrong: such a row is no lost node, so lists stay complete; and a cluster may be called "Total", so its other cells
-must be empty, or numbers, before a row counts as a total.
+These rows are not lost nodes, so lists stay complete. A cluster can be called "Total", so a row counts as a total only if its other cells
+are empty or numeric.
 """
 
 from __future__ import annotations
@@ -25,12 +24,12 @@ _FOOTERS = (
     "completion time"
 )
 NO_ROW = rf"(?i)^\s*((({_TOTALS}|{_FOOTERS})\b\W*)|\(?\d+ (rows?|records?|entries|items|zeilen|lignes|filas)\b|[-=_*#~.\s]+$)"
-"""What a total, a footer or a line between others begins with; DuckDB, Arrow and Python read it alike."""
+"""Matches the start of a total, footer or separator line. DuckDB, Arrow and Python interpret the expression identically."""
 _NUMBER = re.compile(r"[-+(]?[\d.,'\s]+[%€$£)]?(\s?[A-Za-z]{1,3})?")
 
 
 def without_headers(table: Any, place: Place, tally: Tally) -> Any:
-    """Return the rows of a batch without the header, which stands again where pages or exports were put together."""
+    """Remove repeated headers, which occur where pages or exports were concatenated."""
     import pyarrow
     import pyarrow.compute as pc
 
@@ -64,7 +63,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
 
 
 def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], place: Place, tally: Tally) -> Any:
-    """Return, as a mask, which rows have a key and are no total; `nodes` are the columns about nodes."""
+    """Return a mask of the rows that have a key and are not totals. `nodes` lists the node columns."""
     import numpy
     import pyarrow
     import pyarrow.compute as pc
@@ -94,7 +93,7 @@ def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], 
 
 
 def _totals(table: Any) -> Any:
-    """Return which rows have a word for a total in some column, and beside it only numbers."""
+    """Return a mask of the rows that have a word for "total" in one column and only numbers in the others."""
     import numpy
     import pyarrow
     import pyarrow.compute as pc

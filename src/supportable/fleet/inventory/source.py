@@ -1,4 +1,4 @@
-"""What every file or table of an inventory offers."""
+"""The interface of a file or table in an inventory."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from supportable.fleet.inventory.report import Tally
 
 
 class Source(Protocol):
-    """One file or table. Columns are names and types as a reader sees them; JSON lines know only those of their first lines."""
+    """One file or table. For JSON Lines, only the columns in the first lines are known."""
 
     place: Place
     whole: bool
-    """Whether `columns` are surely all: a column that is not among them is missing."""
+    """Whether `columns` is known to be complete, so that any other column is missing."""
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their types."""
@@ -25,5 +25,5 @@ class Source(Protocol):
         ...
 
     def close(self) -> None:
-        """Give back what is open."""
+        """Release any open resources."""
         ...

@@ -1,8 +1,6 @@
-"""A table of a database -> record batches: DuckDB as it is, SQLite and PostgreSQL as texts.
+"""Read a database table or view as record batches: DuckDB with its types, SQLite and PostgreSQL as text.
 
-In: `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE`, `postgresql://...#TABLE`; a table may be `SCHEMA.TABLE`, or a view. Out: batches of
-the columns asked for. What one would get wrong: all readings of one source see the same rows, because the connection stays in one
-transaction; and no message repeats a URL, which may hold a password.
+Each source stays in one transaction, so all reads see the same rows. Messages never repeat a URL, because it may contain a password.
 """
 
 from __future__ import annotations
@@ -19,7 +17,7 @@ from supportable.fleet.inventory.workspace import BATCH_ROWS, Workspace, explain
 
 
 def table_source(where: str, workspace: Workspace) -> DuckdbTable | SqliteTable | PostgresqlTable:
-    """Return the source that a URL names; raises `UsageError` for a URL that names no table."""
+    """Return the source for a database URL; raise `UsageError` if it specifies no table."""
     kind, head, table = table_named(where)
     if kind.startswith("postgres"):
         return PostgresqlTable(head, table)
@@ -30,7 +28,7 @@ def table_source(where: str, workspace: Workspace) -> DuckdbTable | SqliteTable 
 
 
 def table_named(where: str) -> tuple[str, str, str]:
-    """Return the kind of the database, what names it, and the table; raises `UsageError` for a URL that names no table."""
+    """Split a database URL into kind, database and table; raise `UsageError` if it specifies no table."""
     head, mark, table = where.rpartition("#")
     kind = where.partition(":")[0]
     if not mark or not table or not head.partition(":")[2]:
@@ -76,14 +74,14 @@ class DuckdbTable:
 
 
 class SqliteTable:
-    """One table or view of an SQLite file, opened for reading only. Its values are of any type, so that all are read as texts."""
+    """One table or view of an SQLite file, opened read-only. SQLite values are dynamically typed, so all are read as text."""
 
     whole = True
 
     def __init__(self, path: Path, table: str) -> None:
         self.place = Place(f"{path}#{table}")
         self._name = ".".join(quoted(part) for part in table.split("."))
-        # DuckDB asks for rows from threads of its own, one at a time.
+        # DuckDB fetches rows from its own threads, one at a time.
         self._connection = sqlite3.connect(
             f"file:{quote(str(path.resolve()))}?mode=ro", uri=True, isolation_level=None, check_same_thread=False
         )
@@ -122,7 +120,7 @@ class SqliteTable:
 
 
 class PostgresqlTable:
-    """One table or view of a PostgreSQL database, read in one transaction that only reads; values as PostgreSQL writes them."""
+    """One table or view of a PostgreSQL database, read as text in a single read-only transaction."""
 
     whole = True
 
@@ -176,13 +174,13 @@ class PostgresqlTable:
         self._connection.close()
 
     def _error_of(self, error: Any) -> InventoryError:
-        """Say what the server says of the statement, which holds no secret."""
+        """Wrap the server's message about the statement, which contains no secrets."""
         said = error.diag.message_primary or "the connection to the server was lost"
         return InventoryError(f"the table cannot be read: {first_line(Exception(said))}", self.place)
 
 
 def connected(url: str, table: str, what: str, failed: type[SupportableError]) -> tuple[Any, Place]:
-    """Return a connection to PostgreSQL that commits only what it is told to, and the place of a table for messages."""
+    """Connect to PostgreSQL in autocommit mode, and return the connection and the table's location for messages."""
     try:
         import psycopg
     except ImportError:

@@ -1,8 +1,7 @@
-"""A table of text as somebody saved it -> its records, one a line, whatever its encoding, its line ends and its quotes are like.
+"""Split a text table into records with line numbers, regardless of encoding, line endings and quoting.
 
-In: a file. Out: `Record`s with the number of the line they begin in. What one would get wrong: a quote that is never closed opens a cell
-that reaches to the end of the file, so a record of several lines counts as one only where its columns are as many as those of the header;
-and a line that is not UTF-8 is read as Windows-1252, which Excel and ServiceNow write in western countries.
+An unclosed quote would swallow the rest of the file, so a multi-line record is accepted only if it has as many columns as the header. Bytes
+that are not UTF-8 are read as Windows-1252, which Excel and ServiceNow use in Western locales.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ _ESCAPED = re.compile("[\udc80-\udcff]")
 
 
 class Record(NamedTuple):
-    """One record as one line: line ends inside cells are blanks. `wrong` says why a line is none."""
+    """One record on one line; line breaks inside cells become spaces. `wrong` explains why a line is not a valid record."""
 
     line: int
     text: str
@@ -33,19 +32,19 @@ class Record(NamedTuple):
 
 
 class Decoding(NamedTuple):
-    """How the bytes of a file become text: `guessed` says that a line may also be Windows-1252."""
+    """A file's encoding. If it is `guessed`, a line may also be Windows-1252."""
 
     encoding: str
     guessed: bool
 
 
 def opened(path: Path) -> IO[bytes]:
-    """Open a file, unpacked where its name ends in .gz."""
+    """Open a file, decompressing it if its name ends in .gz."""
     return cast("IO[bytes]", gzip.open(path, "rb")) if path.suffix.lower() == ".gz" else path.open("rb")
 
 
 def decoding_of(head: bytes, stated: str | None) -> Decoding:
-    """Return how a file is decoded: by its mark, by what the mapping states, else as UTF-8 or Windows-1252.
+    """Choose the encoding: by byte order mark, then by the mapping, and otherwise UTF-8 with a Windows-1252 fallback.
 
     >>> decoding_of("id".encode("utf-16"), None), decoding_of(b"id", None), decoding_of(b"id", "cp850")
     (Decoding(encoding='utf-16', guessed=False), Decoding(encoding='utf-8-sig', guessed=True), Decoding(encoding='cp850', guessed=False))
@@ -61,7 +60,7 @@ def decoding_of(head: bytes, stated: str | None) -> Decoding:
 
 
 def flaws_of(path: Path) -> frozenset[str]:
-    """Return what keeps a fast reader from the file: "encoding" where lines are not UTF-8, "lines" for mixed line ends and open quotes."""
+    """Return the obstacles to the fast reader: "encoding" for invalid UTF-8, "lines" for mixed line endings or unclosed quotes."""
     ends, found = set(), set()
     with opened(path) as file:
         for line in file:
@@ -98,7 +97,7 @@ def records(path: Path, how: Decoding, delimiter: str | None, columns: int | Non
             continue
         last = 0
         if text.count('"') & 1 and delimiter is not None and _cells(text, delimiter) == columns:
-            # A quote inside a cell that begins without one opens nothing: `19" rack`.
+            # A quote inside an unquoted cell is literal: `19" rack`.
             text = delimiter.join('"' + cell.replace('"', '""') + '"' for cell in cells_of(text, delimiter))
         elif text.count('"') & 1:
             last = next(
@@ -118,7 +117,7 @@ def records(path: Path, how: Decoding, delimiter: str | None, columns: int | Non
 
 
 def cells_of(text: str, delimiter: str) -> list[str]:
-    """Return the cells of one record; none where one is longer than any that people write."""
+    """Return the cells of one record, or an empty list if a cell exceeds the CSV reader's size limit."""
     try:
         return next(csv.reader([text], delimiter=delimiter), [])
     except csv.Error:
@@ -139,7 +138,7 @@ def _lines(path: Path, how: Decoding) -> Iterator[str | None]:
         for line in file:
             text = line.removesuffix("\n")
             if not text.isascii():
-                # Only what is no UTF-8 is taken for Windows-1252: one line may hold both.
+                # Decode only the invalid bytes as Windows-1252, because one line can mix both encodings.
                 text = _ESCAPED.sub(_windows, text)
                 if _ESCAPED.search(text) or (not how.guessed and "\ufffd" in text):
                     yield None
@@ -148,7 +147,7 @@ def _lines(path: Path, how: Decoding) -> Iterator[str | None]:
 
 
 def _windows(escaped: re.Match[str]) -> str:
-    """Return a byte that was no UTF-8 as Windows-1252 has it, or as it was where that has none."""
+    """Decode an invalid UTF-8 byte as Windows-1252, leaving it unchanged if that has no such character."""
     try:
         return bytes([ord(escaped[0]) - 0xDC00]).decode(WINDOWS)
     except UnicodeDecodeError:

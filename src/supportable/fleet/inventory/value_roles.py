@@ -1,7 +1,7 @@
-"""What the names of columns suggest, held against what stands in them -> what each column is for.
+"""Refine the roles that headers suggest by checking the values in the columns.
 
-In: a look at each column. Out: roles, as `column_roles.py` has them. What one would get wrong: a column `Cluster` may hold the software or
-yes and no, and `Client` whether an agent is installed; a bare `Version` is that of what stands before it.
+For example, a `Cluster` column may contain the cluster software or yes/no, and `Client` may show whether an agent is installed. A plain
+`Version` column refers to the column before it.
 """
 
 from __future__ import annotations
@@ -20,12 +20,12 @@ TABLES = {"system": "operating-systems", "service": "cluster-services", "product
 WITH_RELEASES = ("system", "product")
 
 _NAMES_OF_THINGS = ("machine", "cluster", "customer", "environment", "instance")
-"""People call these after what runs there, which is no evidence of it."""
+"""Roles whose values are often named after the software that runs there, which is not evidence of that software."""
 _LETTERS_AT_MOST = 120
 
 
 def roles_by_looks(looks: Sequence[ColumnLook], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
-    """Return for each role the columns that have it, the surest first."""
+    """Return the columns for each role, most likely first."""
     filled = {look.name: look for look in looks if look.values}
     roles = {role: [name for name in names if name in filled] for role, names in roles_of([look.name for look in looks]).items()}
 
@@ -44,12 +44,12 @@ def roles_by_looks(looks: Sequence[ColumnLook], tables: Mapping[str, NamesTable]
     if not roles.get("machine") and not roles["cluster"]:
         roles["machine"] = roles.get("instance", [])[-1:]
     taken = {name for role in (*_NAMES_OF_THINGS, *TABLES) for name in roles.get(role, ())}
-    # Beside the name of the machine, a display name may be that of software.
+    # If another column names the machine, a display name may be the name of software.
     taken -= {name for name in roles.get("machine", [])[1:] if not is_listed(name, "machine")}
-    # A hypervisor can be a clustered application too, but a column of them says what the machines run on.
+    # A hypervisor can also be a clustered application, but a column of hypervisors describes the platform.
     free = [name for name in filled if name not in taken and not is_planned(name) and not holds(name, "platform", 0.5)]
     for role, share in (("system", 0.3), ("product", 0.2)):
-        # Free text counts only where all of it is understood: "moved from X" does not say that X runs.
+        # Free text counts only if all of it is recognised: "moved from X" does not mean that X is running.
         least = {name: 0.99 if name in roles.get("notes", ()) else share for name in free}
         roles[role] = [*roles.get(role, ()), *(name for name in free if holds(name, role, least[name]))]
     _add_versions(roles, list(filled))
@@ -57,7 +57,7 @@ def roles_by_looks(looks: Sequence[ColumnLook], tables: Mapping[str, NamesTable]
 
 
 def is_planned(name: str) -> bool:
-    """Tell whether a header speaks of what ran before, or is to run later."""
+    """Whether a header refers to past or planned software."""
     return re.search(expression("parts", "planned"), spellings(name)[0]) is not None
 
 
@@ -69,13 +69,13 @@ def _add_versions(roles: dict[str, list[str]], order: Sequence[str]) -> None:
         if subject is not None and name not in listed and (role := owner_of(name, subject, roles, order)) is not None:
             roles.setdefault(f"{role} version", []).append(name)
     for name in roles["system"]:
-        # GLPI writes `GROUP - FIELD`, in the language of its user.
+        # GLPI writes `GROUP - FIELD`, in the user's language.
         group, dash, _ = name.partition(" - ")
         roles.setdefault("system version", []).extend([one for one in order if dash and one != name and one.startswith(group + dash)][:1])
 
 
 def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order: Sequence[str]) -> str | None:
-    """Return whether a column is about the system or the product, by the `subject` in its header; else by what stands before it."""
+    """Decide whether a column describes the system or the product, by the `subject` in its header or else by the preceding columns."""
     fitting = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
     if not fitting:
         words = {role: [word.lower() for one in roles.get(role, ()) for word in header_words(one)] for role in WITH_RELEASES}
@@ -87,7 +87,7 @@ def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order:
 
 
 def _names(text: str, table: NamesTable) -> bool:
-    """Tell whether a text is nothing but a name of the table, or that of a family of releases."""
+    """Whether a text consists only of a name in the table, or the name of a family of releases."""
     if text[0].isdigit() or len(text) > _LETTERS_AT_MOST or not any(map(str.isalpha, text)):
         return False
     if table.gives[0] in (table.meaning(text, whole=True) or {}):
@@ -101,6 +101,6 @@ def _is_truth(text: str) -> bool:
 
 
 def _share(look: ColumnLook, test: Callable[[str], bool]) -> float:
-    """Return which share of the different texts of a column passes."""
+    """Return the share of a column's distinct texts that pass the test."""
     said = [text for text, _ in look.values if not says_nothing(text)]
     return sum(map(test, said)) / len(said) if said else 0.0

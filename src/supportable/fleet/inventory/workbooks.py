@@ -1,7 +1,6 @@
-"""A sheet of a workbook (Excel, OpenDocument) -> the same rows as a table of text, which is read like any other.
+"""Save a sheet of an Excel or OpenDocument workbook as a CSV file whose line numbers match the row numbers.
 
-In: a workbook and perhaps the name of a sheet. Out: a CSV file in the workspace whose lines have the numbers of the rows. What one would
-get wrong: a cell that is merged over several rows belongs to each of them; one merged over several columns is a title.
+A cell merged across rows applies to each of them; a cell merged across columns is a title.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ ROUNDED = "text from numbers"
 
 
 class Sheet(NamedTuple):
-    """The sheet that was read, as a CSV file, and the other sheets that hold rows. `rounded`: columns with a number such as 8.1."""
+    """A sheet saved as CSV, and the other non-empty sheets. `rounded` holds the columns that contain a number such as 8.1."""
 
     path: Path
     name: str
@@ -29,7 +28,7 @@ class Sheet(NamedTuple):
 
 
 def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
-    """Write one sheet as CSV into `folder`: the one that is named, else the machines of RVTools, else the one with most columns."""
+    """Save one sheet as CSV in `folder`: the named sheet, or else RVTools' list of machines, or else the widest sheet."""
     try:
         import python_calamine as calamine
     except ImportError:
@@ -71,7 +70,7 @@ def _rows(sheet: Any) -> list[list[Any]]:
 
 
 def _even(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
-    """A row without any cell would be an empty line, which no reader counts."""
+    """Pad short rows, because readers do not count empty lines."""
     return [row if len(row) > 1 else [*row, ""] for row in rows]
 
 

@@ -1,7 +1,6 @@
-"""Room to work on tables: the column libraries, a folder for what does not fit into memory, and a DuckDB that uses both.
+"""A temporary folder and a memory-limited DuckDB connection for processing tables.
 
-In: how much memory may be used. Out: a connection that spills. What one would get wrong: the libraries are an extra, imported
-when a workspace is made and not before; DuckDB here fetches nothing from a network.
+The columnar libraries are an optional extra, imported only when a workspace is created. DuckDB never downloads anything here.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from supportable.errors import InventoryError, Place, reason_of
 from supportable.fleet.inventory.interrupts import interruptible
 
 MEMORY_MB = 256
-"""What DuckDB may use before it spills; batches and tables of this program come on top, about as much again."""
+"""DuckDB's memory limit before it spills to disk. This program's batches and tables need about as much again."""
 
 BATCH_ROWS = 32_768
 
@@ -56,7 +55,7 @@ class Workspace:
         return interruptible(connection)
 
     def close(self) -> None:
-        """Give everything back."""
+        """Close the connection and delete the folder."""
         self.connection.close()
         self._folder.cleanup()
 
@@ -68,7 +67,7 @@ class Workspace:
 
 
 def require_libraries() -> None:
-    """Raise one sentence when the extra is not installed."""
+    """Raise a one-sentence error if the `fleet` extra is not installed."""
     try:
         import duckdb  # noqa: F401
         import numpy  # noqa: F401
@@ -80,7 +79,7 @@ def require_libraries() -> None:
 
 @contextmanager
 def explain_errors(place: Place, what: str) -> Iterator[None]:
-    """Turn what the libraries say into one sentence with its place."""
+    """Convert library errors into a one-sentence `InventoryError` with a location."""
     import duckdb
     import pyarrow
 
@@ -100,7 +99,7 @@ def explain_errors(place: Place, what: str) -> Iterator[None]:
 
 @contextmanager
 def fed(connection: Any, name: str, schema: Any, batches: Iterator[Any]) -> Iterator[None]:
-    """Let DuckDB read batches under a name; an error while they are made is raised as it is, not as what DuckDB makes of it."""
+    """Register batches with DuckDB under a name. An error raised while producing them propagates unchanged, not wrapped by DuckDB."""
     import duckdb
     import pyarrow
 
@@ -125,20 +124,20 @@ def fed(connection: Any, name: str, schema: Any, batches: Iterator[Any]) -> Iter
             raise failed[0] from None
         raise error
     finally:
-        # A reading that was interrupted ends only after its inventory is closed.
+        # An interrupted read finishes only after its inventory has been closed.
         with suppress(duckdb.ConnectionException):
             connection.unregister(name)
 
 
 def first_line(error: BaseException) -> str:
-    """Return the first line of what a library says, without its own heading and its full stop."""
+    """Return the first line of a library's error message, without its prefix and full stop."""
     line = next(iter(str(error).strip().splitlines()), type(error).__name__)
     head, colon, rest = line.partition(" Error: ")
     return (rest if colon and len(head) < 40 else line).rstrip(".")
 
 
 def quoted(name: str) -> str:
-    """Return a name as SQL writes it.
+    """Quote an SQL identifier.
 
     >>> quoted('a"b')
     '"a""b"'
@@ -148,7 +147,7 @@ def quoted(name: str) -> str:
 
 
 def literal(text: str) -> str:
-    """Return a text as SQL writes it.
+    """Quote an SQL string literal.
 
     >>> literal("it's")
     "'it''s'"

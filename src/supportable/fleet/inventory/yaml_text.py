@@ -1,4 +1,4 @@
-"""Texts of an inventory -> the same as keys and values of a mapping file."""
+"""Quote inventory text for use as keys and values in a mapping file."""
 
 from __future__ import annotations
 
@@ -20,5 +20,5 @@ def key_text(text: str) -> str:
 
 
 def quoted(text: str) -> str:
-    """Return a text in the double quotes of YAML: what does not print is escaped."""
+    """Return a double-quoted YAML string with non-printable characters escaped."""
     return '"' + "".join(f"\\{one}" if one in '"\\' else one if one.isprintable() else f"\\U{ord(one):08X}" for one in text) + '"'

@@ -1,7 +1,6 @@
-"""Columns of rows -> the bytes of CSV, JSON lines and PostgreSQL's COPY, a whole column at a time.
+"""Encode rows as CSV or in PostgreSQL's COPY format, a whole column at a time.
 
-In: a table, or a batch, of texts, truths, integers, dates and lists of texts. Out: lines. What one would get wrong: most columns hold
-nothing that must be quoted, and looking through their bytes for such characters is many times faster than asking each cell.
+Most columns need no quoting, and scanning a column's bytes for special characters is many times faster than testing each cell.
 """
 
 from __future__ import annotations
@@ -13,9 +12,9 @@ from typing import Any
 from supportable.pages.spreadsheet import FORMULA_START
 
 SEPARATOR = ";"
-"""Between the items of a list, where a kind holds no lists."""
+"""Joins the items of a list in formats that have no list type."""
 _SAFE = b"-_.:/ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
-"""What an item of an array may consist of without quotes."""
+"""The characters that an array item can contain without quotes."""
 
 
 def csv_header(names: list[str]) -> bytes:
@@ -26,9 +25,9 @@ def csv_header(names: list[str]) -> bytes:
 
 
 def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
-    """Return rows as CSV, quoted only where it is needed: NULL is an empty cell, an empty text or list is `""`.
+    """Encode rows as CSV with minimal quoting. NULL is an empty cell; an empty string or list is `""`.
 
-    With `harmless`, a text that a spreadsheet would take for a formula has an apostrophe before it.
+    With `harmless`, text that a spreadsheet could run as a formula gets a leading apostrophe.
     """
     import pyarrow.compute as pc
     from pyarrow import types
@@ -36,12 +35,12 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
     columns = [(types.is_string(column.type) or types.is_list(column.type), _as_texts(joined(column))) for column in _columns(rows)]
     cells = [_csv_cells(_harmless(texts) if harmless and written else texts) for written, texts in columns]
     if len(cells) == 1:
-        cells = [pc.fill_null(cells[0], '""')]  # readers skip an empty line, so that a lone NULL would be lost
+        cells = [pc.fill_null(cells[0], '""')]  # readers skip empty lines, so a lone NULL would be lost
     return _lines(cells, ",", "")
 
 
 def _harmless(texts: Any) -> Any:
-    """Put an apostrophe before what begins as a formula does (OWASP, "CSV Injection")."""
+    """Apply `escape_formula` of `pages/spreadsheet.py` to a whole column."""
     import pyarrow.compute as pc
 
     formula = pc.match_substring_regex(texts, FORMULA_START)
@@ -80,7 +79,7 @@ def _arrays(lists: Any) -> Any:
 
     items = lists.flatten()
     if not _plain(items):
-        # Whatever is not known to be safe is quoted, so that nothing depends on what a server takes for white space.
+        # Quote everything that is not known to be safe, so that the server's definition of white space does not matter.
         quote = pc.or_(pc.invert(pc.match_substring_regex(items, "^[-_.:/A-Za-z0-9]+$")), pc.match_substring_regex(items, "(?i)null"))
         items = _replaced(items, quote, _quoted_items)
     inside = pc.binary_join(_rebuilt(lists, pc.fill_null(items, "NULL")), ",")
@@ -88,7 +87,7 @@ def _arrays(lists: Any) -> Any:
 
 
 def _plain(items: Any) -> bool:
-    """Whether no item needs quotes in an array; may say no where none does."""
+    """Whether no array item needs quotes. It may return false unnecessarily."""
     import pyarrow.compute as pc
 
     held = bytes(bytes_of(items))
@@ -114,7 +113,7 @@ def joined(column: Any) -> Any:
 
 
 def bytes_of(texts: Any) -> Any:
-    """Return the bytes of all texts of an array, one after the other; none may be NULL."""
+    """Return the concatenated bytes of an array of strings, none of which may be NULL."""
     if not len(texts):
         return b""
     _, ends, characters = texts.buffers()
@@ -144,7 +143,7 @@ def _holds(texts: Any, characters: bytes) -> bool:
 
 
 def _replaced(texts: Any, where: Any, written: Any) -> Any:
-    """Return the texts with those replaced that `where` says."""
+    """Apply `written` to the texts selected by `where`."""
     import pyarrow.compute as pc
 
     where = pc.fill_null(where, False)

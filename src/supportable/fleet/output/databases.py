@@ -1,8 +1,7 @@
-"""The rows of a fleet as a table of a database: DuckDB, SQLite or PostgreSQL.
+"""Write rows to a new or empty table in DuckDB, SQLite or PostgreSQL.
 
-In: `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE` or `postgresql://...#TABLE`, and groups of rows. Out: a new table, or the rows of a table
-that was empty and has the same columns. What one would get wrong: the rows wait in a temporary file, and the database sees one
-transaction at the end, so that nothing in it is locked while a fleet is judged; whether the table can be made is tried at once.
+Rows are buffered in a temporary file and inserted in one transaction at the end, so nothing is locked while a fleet is checked. Whether the
+table can be created is tested up front.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ _BATCH_ROWS = 16_384
 _INTEGERS = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32": 3, "int64": 3}
 _DUCKDB = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
 _POSTGRESQL = ("smallint", "smallint", "integer", "bigint")
-"""By the smallest size that holds the integers of a type."""
+"""Integer column types, indexed by the values of `_INTEGERS`."""
 _MIND = "specify another table, or drop this one yourself; it was not changed"
 
 
@@ -43,7 +42,7 @@ class _Database(Protocol):
 
 @contextmanager
 def open_table(where: str, schema: pyarrow.Schema) -> Iterator[Writer]:
-    """Give a writer of a table; the table is there when the block ends well."""
+    """Yield a writer for a table, which is committed if the block succeeds."""
     kind, head, table = table_named(where)
     parts = table.split(".")
     if len(parts) > 2 or not all(parts):
@@ -60,7 +59,7 @@ def open_table(where: str, schema: pyarrow.Schema) -> Iterator[Writer]:
 
 
 class _Waiting:
-    """Rows in a file without a name, which is gone whatever happens to the program."""
+    """Buffers rows in an anonymous temporary file, which disappears even if the program is killed."""
 
     def __init__(self, schema: pyarrow.Schema) -> None:
         self._place = Place(tempfile.gettempdir())
@@ -81,7 +80,7 @@ class _Waiting:
             yield from pyarrow.parquet.ParquetFile(self._file).iter_batches(_BATCH_ROWS)
 
     def close(self) -> None:
-        with suppress(Exception):  # what is closed here is thrown away
+        with suppress(Exception):  # the data is being discarded
             self._rows.close()
         with suppress(OSError):
             self._file.close()
@@ -91,7 +90,7 @@ class _Waiting:
 
 
 class _File(ABC):
-    """A database in a file, made when there is none. Its subclasses say how one is opened and how rows get into it."""
+    """A database file, created if it does not exist. Subclasses define how to open it and insert rows."""
 
     errors: tuple[type[Exception], ...]
 
@@ -120,7 +119,7 @@ class _File(ABC):
     def insert(self, connection: Any, batches: Iterator[Any]) -> None: ...
 
     def check(self) -> None:
-        """Find out whether the table can be made, and leave nothing of it."""
+        """Test whether the table can be created, without leaving anything behind."""
         if not self.path.exists():
             with beside(self.path, self.place):
                 return
@@ -132,7 +131,7 @@ class _File(ABC):
     begin = "BEGIN"
 
     def take(self, batches: Iterator[Any]) -> None:
-        """Write all rows in one transaction, or into a new file that is moved to its name when it is whole."""
+        """Write all rows in one transaction, or to a new file that is moved into place when complete."""
         if self.path.exists():
             with self.explain_errors():
                 self._written(self.path, batches)
@@ -164,7 +163,7 @@ class _File(ABC):
 
 
 class _Duckdb(_File):
-    """A file of DuckDB."""
+    """A DuckDB file."""
 
     has_schemas = True
 
@@ -188,7 +187,7 @@ class _Duckdb(_File):
         new = not path.exists()
         with Workspace() as workspace, workspace.connect(str(path)) as connection:
             yield connection
-            if new:  # closing would do so too, and tell nobody that the disk is full
+            if new:  # closing would also checkpoint, but would not report a full disk
                 connection.execute("CHECKPOINT")
 
     def prepare(self, connection: Any) -> None:
@@ -210,7 +209,7 @@ class _Duckdb(_File):
 
 
 class _Sqlite(_File):
-    """A file of SQLite: lists are texts joined by semicolons, truths 1 and 0, dates texts."""
+    """An SQLite file. Lists are joined with semicolons, Booleans are 1 and 0, and dates are text."""
 
     errors = (sqlite3.Error,)
     begin = "BEGIN IMMEDIATE"
@@ -224,9 +223,9 @@ class _Sqlite(_File):
     def open(self, path: Path) -> Iterator[Any]:
         new = not path.exists()
         address = f"file:{quote(str(path.absolute()))}?mode={'rwc' if new else 'rw'}"
-        # DuckDB may ask for rows from a thread of its own; here only one asks, and SQLite need not care which.
+        # Unlike when reading, only this thread uses the connection.
         with closing(sqlite3.connect(address, uri=True, timeout=BUSY_S, isolation_level=None)) as connection:
-            if new:  # nobody else knows the file yet, and it is synchronised as a whole
+            if new:  # the file is still private, and is flushed as a whole later
                 connection.execute("PRAGMA journal_mode = OFF")
                 connection.execute("PRAGMA synchronous = OFF")
             yield connection
@@ -278,7 +277,7 @@ class _Postgresql:
         return "boolean" if types.is_boolean(kind) else "date" if types.is_date(kind) else "text"
 
     def check(self) -> None:
-        """Find out whether the table can be made, and leave nothing of it."""
+        """Test whether the table can be created, without leaving anything behind."""
         with self._transaction() as connection:
             self._prepare(connection)
             connection.execute("ROLLBACK")
@@ -306,13 +305,13 @@ class _Postgresql:
         )
         there = dict(connection.execute(asked, (found[0],)).fetchall())
         _check_same(there, self.columns, found[1] in ("r", "p", b"r", b"p"), self.place)
-        # Nobody else may add rows between the look and the copy.
+        # Prevent other sessions from adding rows between the check and the copy.
         connection.execute(f"LOCK TABLE {self.name} IN SHARE ROW EXCLUSIVE MODE".encode())
         _check_empty(connection.execute(_any_row(self.name).encode()).fetchone(), self.place)
 
     @contextmanager
     def _transaction(self) -> Iterator[Any]:
-        """Give a connection in a transaction; what is not committed when it ends was never there."""
+        """Yield a connection in a transaction, which is rolled back unless committed."""
         opened, self.place = connected(self.url, ".".join(self.parts), "the output", OutputError)
         import psycopg
 
@@ -325,7 +324,7 @@ class _Postgresql:
                 raise self._error_of(error, connection.broken) from None
 
     def _error_of(self, error: Any, gone: bool) -> OutputError:
-        """Say what the server says of the statement, which holds no secret."""
+        """Wrap the server's message about the statement, which contains no secrets."""
         if gone or (error.sqlstate or "57P")[:3] == "57P":
             unsure = "check the table: it either contains all rows or is unchanged"
             return OutputError("the connection to the server was lost", self.place, unsure if self._committing else NOTHING_WRITTEN)
@@ -353,7 +352,7 @@ def _any_row(name: str) -> str:
 
 
 def _check_same(there: Mapping[str, str], wanted: Mapping[str, str], table: bool, place: Place) -> None:
-    """Refuse to add rows to what is no table, or has other columns."""
+    """Raise `OutputError` if the existing object is not a table or has different columns."""
     if not table:
         raise OutputError("an object with that name already exists and is not a table", place, _MIND)
     if list(there.items()) != list(wanted.items()):
@@ -361,6 +360,6 @@ def _check_same(there: Mapping[str, str], wanted: Mapping[str, str], table: bool
 
 
 def _check_empty(row: object, place: Place) -> None:
-    """Refuse to add rows to rows."""
+    """Raise `OutputError` if the table already has rows."""
     if row is not None:
         raise OutputError("the table already exists and is not empty", place, _MIND)

@@ -1,8 +1,7 @@
-"""The rows of a fleet as a file: Parquet, CSV or JSON lines.
+"""Write rows atomically to a Parquet, CSV or JSON Lines file.
 
-In: a path and groups of rows. Out: the file, moved to its name when it is whole and on the disk. What one would get wrong: a rename
-needs the same file system, so that the unfinished file lies in a folder of its own beside the one that is asked for; where the
-program is killed, that folder (`.supportable-...`) is all that is left.
+A rename works only within one file system, so the file is written in a temporary folder next to the destination. If the program is killed,
+only that folder (`.supportable-...`) remains.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ if TYPE_CHECKING:
 
 NOTHING_WRITTEN = "nothing was written; existing data is unchanged"
 GZIP_LEVEL = 3
-"""Above it, packing takes longer than all the rest (`bench/README.md`)."""
+"""At higher levels, compression takes longer than everything else (`bench/README.md`)."""
 
 _REASONS = {
     errno.ENOSPC: "the disk is full",
@@ -46,7 +45,7 @@ class _FileWriter(Protocol):
 
 @contextmanager
 def open_file(path: Path, schema: pyarrow.Schema, *, spreadsheet: bool = False) -> Iterator[Writer]:
-    """Give a writer of a file, of the kind that its ending says; the file is there when the block ends well."""
+    """Yield a writer for the format that the extension selects. The file appears if the block succeeds."""
     place = Place(str(path))
     with explain_errors(place):
         target = real_target(path)
@@ -58,7 +57,7 @@ def open_file(path: Path, schema: pyarrow.Schema, *, spreadsheet: bool = False) 
 
 
 class _Told:
-    """A writer whose errors are sentences, and which leaves nothing open."""
+    """Wraps a writer to convert its errors into `OutputError` and to ensure that it is closed."""
 
     def __init__(self, writer: _FileWriter, place: Place) -> None:
         self._writer, self._place = writer, place
@@ -75,7 +74,7 @@ class _Told:
 
     def close(self) -> None:
         if self._open:
-            with suppress(Exception):  # what is closed here is thrown away
+            with suppress(Exception):  # the data is being discarded
                 self._writer.close()
 
 
@@ -93,7 +92,7 @@ def _writer(path: Path, temporary: Path, schema: Any, place: Place, spreadsheet:
 
 
 class ParquetRows:
-    """Rows in a Parquet file, which may be one that is open."""
+    """Writes rows to a Parquet file, given as a path or an open file."""
 
     def __init__(self, file: Path | IO[bytes], schema: pyarrow.Schema) -> None:
         import pyarrow.parquet
@@ -110,7 +109,7 @@ class ParquetRows:
 
 
 class _TextRows:
-    """Lines in a file that may be packed. Neither name nor time goes into it, so that the same rows give the same bytes."""
+    """Writes lines to an optionally compressed file. The gzip header has no name or time, so the output is reproducible."""
 
     def __init__(self, path: Path, packed: bool) -> None:
         self._file: BinaryIO = path.open("wb")
@@ -126,9 +125,9 @@ class _TextRows:
 
 
 class CsvRows(_TextRows):
-    """Rows in a CSV file: lists joined by semicolons, NULL as an empty cell, an empty text as `""`.
+    """Writes CSV: lists are joined with semicolons, NULL is an empty cell, and an empty string is `""`.
 
-    One for a spreadsheet begins with a mark, without which it takes UTF-8 for something else, and holds no formulas.
+    For a spreadsheet, the file starts with a byte order mark so that UTF-8 is detected, and formulas are escaped.
     """
 
     def __init__(self, path: Path, packed: bool, schema: pyarrow.Schema, *, spreadsheet: bool = False) -> None:
@@ -163,7 +162,7 @@ class JsonRows(_TextRows):
         connection.unregister("rows_to_write")
 
     def close(self) -> None:
-        """Close the file, and what DuckDB used."""
+        """Close the file and the DuckDB workspace."""
         try:
             super().close()
         finally:
@@ -171,7 +170,7 @@ class JsonRows(_TextRows):
 
 
 def real_target(path: Path) -> Path:
-    """Return the file that a name stands for, links followed; raise `OSError` where it can be no file of ours."""
+    """Resolve symbolic links; raise `OSError` if the result cannot be written as a regular file."""
     real = Path(os.path.realpath(path))
     if real.is_symlink():
         raise OSError(errno.ELOOP, os.strerror(errno.ELOOP))
@@ -187,18 +186,18 @@ def real_target(path: Path) -> Path:
 
 @contextmanager
 def beside(target: Path, place: Place) -> Iterator[Path]:
-    """Give a path on the file system of another; whatever is there, and beside it, is gone at the end."""
+    """Yield a temporary path on the same file system as `target`. Its folder is deleted afterwards."""
     with explain_errors(place):
         folder = Path(tempfile.mkdtemp(prefix=".supportable-", dir=target.parent))
     try:
-        # A leading dot here too: a folder that is read as an inventory passes over such files.
+        # The leading dot makes the file invisible if its folder is read as an inventory.
         yield folder / ".rows"
     finally:
         shutil.rmtree(folder, ignore_errors=True)
 
 
 def into_place(temporary: Path, target: Path, replace: bool) -> None:
-    """Move a whole file to its name, once it is on the disk; without `replace`, raise `FileExistsError` where a file has come meanwhile."""
+    """Flush a file to disk and move it into place. Without `replace`, raise `FileExistsError` if the target has appeared meanwhile."""
     _synchronise(temporary)
     if replace:
         with suppress(FileNotFoundError):
@@ -211,12 +210,12 @@ def into_place(temporary: Path, target: Path, replace: bool) -> None:
             raise
         except OSError:
             temporary.rename(target)  # some file systems have no links
-    with suppress(OSError):  # nor can every one synchronise a folder
+    with suppress(OSError):  # some cannot flush a folder
         _synchronise(target.parent)
 
 
 def _synchronise(path: Path) -> None:
-    # A folder can only be opened to be read, and on Windows a file is not synchronised that was opened so.
+    # A folder can be opened only for reading, but Windows cannot flush a file that was opened that way.
     handle = os.open(path, os.O_RDONLY if path.is_dir() else os.O_RDWR)
     try:
         os.fsync(handle)
@@ -226,7 +225,7 @@ def _synchronise(path: Path) -> None:
 
 @contextmanager
 def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[None]:
-    """Turn what the system and the column libraries say into one sentence with its place."""
+    """Convert system and library errors into a one-sentence `OutputError` with a location."""
     import duckdb
     import pyarrow
 

@@ -1,7 +1,4 @@
-"""Rows of a fleet on disk while it is judged: what decides them is known only when all are judged.
-
-In: tables of rows, each of one issuer, given by number. Out: the same tables in the same order. The folder is the caller's, and temporary.
-"""
+"""Buffer result rows on disk, because their deciding facts are known only after the whole fleet has been evaluated."""
 
 from __future__ import annotations
 
@@ -11,7 +8,7 @@ from typing import Any
 
 
 class JudgedRows:
-    """Judged rows on disk: what decides them is known only when all are judged."""
+    """Stores tables of rows by issuer index and returns them in the same order. The caller provides and deletes the folder."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -19,7 +16,7 @@ class JudgedRows:
         self.files: dict[int, Any] = {}
 
     def write(self, number: int, rows: Any) -> None:
-        """Add the rows of one issuer; rows that are none are left out."""
+        """Add rows for one issuer."""
         import pyarrow as pa
 
         if number not in self.files:

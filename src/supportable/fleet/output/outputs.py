@@ -1,9 +1,7 @@
-"""Where the rows of a fleet go: a file or a table of a database, written whole or not at all.
+"""Write rows atomically to a file or a database table.
 
-In: what a user named (`out.parquet`, `out.csv.gz`, `sqlite:FILE#TABLE`, `postgresql://...#TABLE`), a schema, and tables of rows. Out: a
-new file, or a new table. What one would get wrong: the `with` block is where it is decided. When the block ends well, everything is
-written; when it raises, what was there before is as it was. So close what you read from inside the block, above all where the rows
-go into the database that they come from.
+If the `with` block succeeds, everything is written; if it raises, existing data is unchanged. Close the input inside the block, especially
+if the rows go to the database that they come from.
 """
 
 from __future__ import annotations
@@ -25,11 +23,11 @@ SPREADSHEET = "spreadsheet:"
 ENDINGS = (".parquet", ".csv", ".jsonl", ".ndjson", ".csv.gz", ".jsonl.gz", ".ndjson.gz")
 FORMS = f"a file that ends in {', '.join(ENDINGS)}, `spreadsheet:FILE.csv`, or `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE`, `postgresql://USER@HOST/DATABASE#TABLE`"
 GROUP_ROWS = 65_536
-"""How many rows are written together, however they come: a row group of Parquet, a piece of a text."""
+"""The number of rows written at a time, regardless of how they arrive; in Parquet, the size of a row group."""
 
 
 class Output:
-    """Takes rows as they come, and writes them in groups of one size, so that the same rows give the same bytes."""
+    """Regroups incoming rows into fixed-size groups, so that the same rows always give the same bytes."""
 
     def __init__(self, writer: Writer, schema: pyarrow.Schema) -> None:
         self._writer, self._schema = writer, schema
@@ -49,7 +47,7 @@ class Output:
         self._waiting, self._rows = [rows.slice(whole)], rows.num_rows - whole
 
     def finish(self) -> None:
-        """Write what is left; called once, by `open_output`."""
+        """Write the remaining rows; called once, by `open_output`."""
         if self._rows:
             self._writer.write(self._taken().combine_chunks())
 
@@ -62,9 +60,9 @@ class Output:
 
 @contextmanager
 def open_output(where: str, schema: pyarrow.Schema) -> Iterator[Output]:
-    """Give an output for rows of a schema of texts, truths, integers, dates and lists of texts.
+    """Yield an output for rows of strings, Booleans, integers, dates and lists of strings.
 
-    Raises `UsageError` where `where` names nothing that can be written, and `OutputError` where it cannot be written.
+    Raise `UsageError` if `where` is not a valid destination, and `OutputError` if it cannot be written.
     """
     named, spreadsheet = where.startswith(DATABASES), where.startswith(SPREADSHEET)
     endings = (".csv",) if spreadsheet else ENDINGS
@@ -87,7 +85,7 @@ def open_output(where: str, schema: pyarrow.Schema) -> Iterator[Output]:
 
 
 def _check_types(schema: Any) -> None:
-    """Refuse what the kinds of outputs would keep in different ways; it is a mistake of the caller."""
+    """Raise `TypeError` for column types that the destinations would store inconsistently; this is a programming error."""
     from pyarrow import types
 
     for column in schema:

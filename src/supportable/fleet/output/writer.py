@@ -1,4 +1,4 @@
-"""What takes the rows of one output: each kind of output has one."""
+"""The interface that each kind of output implements."""
 
 from __future__ import annotations
 

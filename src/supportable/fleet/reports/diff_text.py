@@ -1,7 +1,4 @@
-"""What changed in a fleet, in words, for a terminal.
-
-In: a `FleetDiff`. Out: text: both sides, and for each issuer the levels before and after, the moves, what they are owed to, and why.
-"""
+"""Render a fleet comparison as terminal text."""
 
 from __future__ import annotations
 
@@ -19,7 +16,7 @@ from supportable.pages.words import filled, printable
 
 
 def render_diff(found: FleetDiff, width: int = 80, full: bool = False) -> str:
-    """Return the comparison; issuers by whom nothing changed stand in it only with `full`, or where nothing was answered."""
+    """Render the comparison. Issuers without changes appear only with `full`, or if there are no answers."""
     lines = [*_side("before", found.before, width), *_side("after", found.after, width)]
     lines += filled(printable(diff_headline(found)), width, 0, 2)
     for said in lost_on_sides(found):
@@ -69,7 +66,7 @@ def _owed(shares: Shares) -> str:
 
 
 def _levels(one: IssuerDiff) -> Iterator[str]:
-    """Yield a table: a row for each level, with what it has before and after, and the difference."""
+    """Yield a table with each level's count before and after, and the difference."""
     names = [level for level, _ in by_level(added_up((one.before, one.after)))]
     if names:
         yield f"  {'':<12}{'before':>16}{'after':>16}{'change':>16}"

@@ -1,7 +1,4 @@
-"""What becomes of a fleet if nobody changes anything, in words, for a terminal.
-
-In: a `FleetForecast`. Out: text: what leaves support; for each issuer the levels from each day on, and the days on which they move.
-"""
+"""Render a fleet forecast as terminal text."""
 
 from __future__ import annotations
 
@@ -27,13 +24,13 @@ from supportable.pages.words import filled, printable
 
 
 def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -> str:
-    """Return the forecast of `fleet forecast`; the strict levels stand in it where there is nothing else to say, or with `full`."""
+    """Render the forecast. The levels by issuer appear only with `full`, or if there is nothing else to report."""
     first, until, known = map(day_in_words, (found.first, found.until, found.known))
     dates = f"from {first} to {until} if nothing is changed, based on policies published up to {known}"
     lines = filled(f"{printable(found.where)}: {counted_in_words(found.report)}, {dates}", width, 0, 2)
     for said in (*answers_in_words(found.answers, found.report), forecast_headline(found), *about_rows(found.report)):
         lines += filled(printable(said), width, 0, 2)
-    # With answers, the strict levels and their clauses are detail.
+    # If there are answers, the levels by issuer are only details.
     brief = bool(found.losses) or found.answers is not None
     if found.losses or (brief and other_falls(found)):
         lines += ["", "Upcoming end-of-support dates", *loss_lines(found.losses, width)]
@@ -66,7 +63,7 @@ def _issuer(one: IssuerForecast, found: FleetForecast, width: int) -> Iterator[s
 
 
 def _steps(one: IssuerForecast) -> Iterator[str]:
-    """Yield a table: a row for each day, a column for each level that any deployment ever has."""
+    """Yield a table with one row per date and one column per level that occurs."""
     names = [level for level, _ in by_level(added_up(levels for _, levels in one.steps))]
     if not names:
         return

@@ -1,7 +1,6 @@
-"""The sentences with which a report about a fleet opens, the same in text and on a page.
+"""The opening sentences of fleet reports, shared by text and HTML.
 
-In: values of `fleet/results.py`. Out: texts: what is not supported, what ends next, what could not be read. What one would get wrong: a
-number of deployments is worth what was read, so the rows that are lost stand beside it, with their cause.
+Counts are only as reliable as the data that was read, so skipped rows and their causes are reported next to them.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ _GROUPS_SHOWN = 3
 
 
 def check_headline(found: FleetCheck) -> str:
-    """Return in one sentence how a fleet stands."""
+    """Summarise the status of a fleet in one sentence."""
     whole = found.report.deployments
     noun = noun_of(found.report)
     if not whole:
@@ -41,26 +40,26 @@ def check_headline(found: FleetCheck) -> str:
 
 
 def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
-    """Return the sentences with which `fleet check` opens, for a report that goes on from there."""
+    """Return the opening sentences of `fleet check`, for use in other reports."""
     if answers is None or (no_release(report) is not None and not _any_fails(answers)):
         return []
     return [" ".join([_worst(answers, report.deployments, noun_of(report)), *the_others(answers)])]
 
 
 def noun_of(report: Any) -> str:
-    """Return what the deployments of an inventory are called: machines, clusters, or systems where they are both, or instances."""
+    """Return the noun for an inventory's deployments: "cluster", "machine", or "system" for a mix or for instances."""
     if INSTANCES in report.grouping or SOME_ALONE in report.grouping:
         return "system"
     return "machine" if ALONE in report.grouping else "cluster"
 
 
 def counted_in_words(report: Any) -> str:
-    """Return how many deployments were read, for the title of a report."""
+    """Return the number of deployments with its noun, for the title of a report."""
     return many(report.deployments, noun_of(report))
 
 
 def no_release(report: Any) -> str | None:
-    """Return the first sentence of any report on an inventory of which no release was read; `None` for every other."""
+    """Return the opening sentence for an inventory in which no release was found, otherwise `None`."""
     if not report.deployments or report.without_release < report.deployments:
         return None
     where = (
@@ -70,7 +69,7 @@ def no_release(report: Any) -> str | None:
 
 
 def without_release(report: Any) -> Iterator[str]:
-    """Yield of how many deployments no release was read, where they are not all."""
+    """Yield a sentence if some, but not all, deployments have no release."""
     if 0 < report.without_release < report.deployments:
         yield f"No release was found for {many(report.without_release, noun_of(report))}."
 
@@ -94,7 +93,7 @@ def _worst(answers: FleetAnswers, whole: int, noun: str) -> str:
 
 
 def shown_apart(answers: FleetAnswers) -> dict[str, int]:
-    """Return the statuses as people see them, the worst first, with those that are open told apart."""
+    """Return the counts by displayed status, worst first, with open answers split into their kinds."""
     counts: dict[str, int] = {}
     for status, count in answers.shown().items():
         apart = {ENDED: answers.ended, "open": count - answers.ended - answers.in_support, IN_SUPPORT: answers.in_support}
@@ -103,7 +102,7 @@ def shown_apart(answers: FleetAnswers) -> dict[str, int]:
 
 
 def the_others(answers: FleetAnswers) -> Iterator[str]:
-    """Yield in one sentence how those stand of which nothing is known to fail."""
+    """Yield one sentence about the deployments with no known problem."""
     counts = shown_apart(answers)
     words = {
         "supported": ("is", "are", "supported as far as is known"),
@@ -122,7 +121,7 @@ def the_others(answers: FleetAnswers) -> Iterator[str]:
 
 
 def forecast_headline(found: FleetForecast) -> str:
-    """Return in one sentence what is lost next."""
+    """Describe the next loss of support in one sentence."""
     noun = noun_of(found.report)
     for issuer, turn in other_falls(found)[:1]:
         if not found.losses or turn.day <= found.losses[0].day:
@@ -133,24 +132,24 @@ def forecast_headline(found: FleetForecast) -> str:
 
 
 def other_falls(found: FleetForecast) -> list[tuple[str, Turn]]:
-    """Return the days, with their issuers, on which support is lost though no release ends: a rule begins, a listing lapses."""
+    """Return the issuers and dates on which support drops although no release ends, for example because a new rule applies."""
     ends = {one.day for one in found.losses}
     falls = [(one.issuer, turn) for one in found.issuers for turn in one.turns if turn.falling and day_from(turn.day, -1) not in ends]
     return sorted(falls, key=lambda one: (one[1].day, one[0]))
 
 
 def fall_words(issuer: str, turn: Turn) -> str:
-    """Return from when an issuer supports less."""
+    """Describe the date from which an issuer's requirement is no longer met."""
     return f"From {day_in_words(turn.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
 
 def matter_words(matter: Matter) -> str:
-    """Return what is the matter, and what would lift it."""
+    """Describe a problem, including the purchase that would resolve it."""
     return f"{matter.text.rstrip('.')}, unless {matter.unless}." if matter.unless else matter.text
 
 
 def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
-    """Return, each under its title, what the answers leave open, with numbers of deployments."""
+    """Return the non-empty lists of questions, uncovered parts and assumptions, each with its heading."""
     titled = (
         ("More information needed", answers.questions),
         ("Not covered by any policy", answers.not_covered),
@@ -171,7 +170,7 @@ _CHANGED_VERBS = {
 
 
 def diff_headline(found: FleetDiff) -> str:
-    """Return in one sentence what became of a fleet."""
+    """Summarise a comparison in one sentence."""
     if found.changed is None:
         moved = max((sum(change.move.deployments for change in one.changes) for one in found.issuers), default=0)
         return f"At least {many(moved, 'cluster')} changed." if moved else "Nothing changed."
@@ -188,13 +187,13 @@ def diff_headline(found: FleetDiff) -> str:
 
 
 def lost_on_sides(found: FleetDiff) -> list[str]:
-    """Return the rows that were set aside: a cluster that is "gone" may be among them."""
+    """Describe the skipped rows of each side; a cluster reported as removed may be among them."""
     sides = [""] if len(found.reports) == 1 else ["Before: ", "After: "]
     return [f"{side}{lost_rows(report)}." for side, report in zip(sides, found.reports, strict=False) if report.rows_set_aside]
 
 
 def loss_words(loss: Loss, noun: str = "cluster", answers: FleetAnswers | None = None) -> str:
-    """Return what is lost on a day, and by how many; `answers` tell whether the groups are customers.
+    """Describe an end of support and whom it affects. `answers` shows whether the groups are customers.
 
     >>> loss_words(Loss("2027-01-12", "Windows Server 2016 leaves support", 5, ()))
     'Windows Server 2016 leaves support on 12 January 2027, affecting 5 clusters'
@@ -206,7 +205,7 @@ def loss_words(loss: Loss, noun: str = "cluster", answers: FleetAnswers | None =
 
 
 def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
-    """Return the values of a label that have most.
+    """List the largest groups of a label.
 
     >>> groups_words((("Contoso", 2), ("Fabrikam", 1)))
     'Contoso (2), Fabrikam'
@@ -216,7 +215,7 @@ def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
 
 
 def lost_rows(report: Any) -> str | None:
-    """Return how many rows were set aside, and why; `None` where all were read."""
+    """Describe how many rows were skipped and why, or return `None` if all were read."""
     if not report.rows_set_aside:
         return None
     reasons = "; ".join(f"{reason} ({number(count)})" if count > 1 else reason for reason, count in report.reasons[:_REASONS_SHOWN])
@@ -225,7 +224,7 @@ def lost_rows(report: Any) -> str | None:
 
 
 def about_rows(report: Any) -> Iterator[str]:
-    """Yield what any number of a report is worth: rows that are lost, texts that nobody knew, machines without a cluster."""
+    """Yield caveats about the data: skipped rows, missing releases, unrecognised cells and machines without a cluster."""
     lost = lost_rows(report)
     if lost is not None:
         yield f"{lost}."
@@ -236,7 +235,7 @@ def about_rows(report: Any) -> Iterator[str]:
 
 
 def beside_headline(found: FleetCheck) -> Iterator[str]:
-    """Yield the sentences that stand beside the first: what that number is worth, and what ends next."""
+    """Yield the sentences that follow the headline: other statuses, caveats and the next end of support."""
     if (unread := no_release(found.report)) is not None and _any_fails(found.answers):
         yield unread
     if found.answers is not None:

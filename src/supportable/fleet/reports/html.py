@@ -1,8 +1,7 @@
-"""What became of a fleet -> HTML pages that stand alone: `fleet check`, `fleet forecast` and `fleet diff`, with pictures.
+"""Render fleet checks, forecasts and comparisons as self-contained HTML pages.
 
-In: values of `fleet/results.py`. Out: one page, by the template and the rules of `pages`. Every picture has its numbers beside it as
-text. What one would get wrong: nothing is shown by colour alone, so a level is a pattern too; and the page's policy allows no style in an
-attribute, so the places in a picture are attributes of its elements.
+Every chart has its figures next to it as text, and levels differ in pattern as well as colour. The Content Security Policy forbids inline
+styles, so charts are positioned with element attributes.
 """
 
 from __future__ import annotations
@@ -53,13 +52,13 @@ from supportable.pages.pictures import Part, bar
 
 FOLDED_AFTER = 20
 LISTED_AT_MOST = 200
-"""Of examples: rows that were set aside, unknown names, duplicate keys."""
+"""The limit on listed examples of skipped rows, unrecognised values and duplicate keys."""
 
 _TONES = {"full": "full", "limited": "limited", "unsupported": "unsupported", "undecided": "open"}
 
 
 def _owed(shares: Shares) -> list[tuple[str, str]]:
-    """Return what a change is owed to, with a true minus sign."""
+    """Return the shares of a change by cause, with a typographic minus sign."""
     return [(name, text.replace("-", "−")) for name, text in owed(shares)]
 
 
@@ -79,10 +78,10 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 
 
 def render_check(found: FleetCheck) -> str:
-    """Return the page of `fleet check`: a first page with one picture and three actions, then findings, owners and what was not read."""
+    """Render `fleet check`: a first page with one chart and three actions, then problems, owners and data quality."""
     answers, unread = found.answers, no_release(found.report)
     beside = list(beside_headline(found))
-    # The picture has the other statuses. How the export was read is detail, unless it is the reason why there is nothing to say.
+    # The chart shows the other statuses. Data-quality notes go below it, unless they explain why there is no result.
     below = [] if unread or answers is None else [*the_others(answers), *about_rows(found.report)]
     return _page(
         "fleet/reports/check.html.jinja",
@@ -108,7 +107,7 @@ def render_check(found: FleetCheck) -> str:
 
 
 def render_forecast(found: FleetForecast) -> str:
-    """Return the page of `fleet forecast`: the levels over time, and the days on which deployments move."""
+    """Render `fleet forecast`: the levels over time, and the dates on which they change."""
     return _page(
         "fleet/reports/forecast.html.jinja",
         found,
@@ -123,7 +122,7 @@ def render_forecast(found: FleetForecast) -> str:
 
 
 def render_diff(found: FleetDiff) -> str:
-    """Return the page of `fleet diff`: levels before and after, the moves, what they are owed to, and the clauses behind them."""
+    """Render `fleet diff`: the levels before and after, and the changes with their causes and clauses."""
     places = [""] if len(found.reports) == 1 else [found.before.where, found.after.where]
     reports = tuple(zip(places, found.reports, strict=False))
     return _page(
@@ -162,13 +161,13 @@ def _bar(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...
 
 
 def _lasting(found: FleetForecast, day: str) -> tuple[Part, ...]:
-    """Return the time of a forecast as a bar: in support up to a day, and out of it afterwards."""
+    """Return the forecast period as a bar that is in support up to `day` and out of support afterwards."""
     first, last, until = (date.fromisoformat(one).toordinal() for one in (found.first, day, found.until))
     return bar((("full", last - first + 1), ("unsupported", until - last)), until - first + 1)
 
 
 def _tone(one: IssuerSummary) -> str:
-    """Return the tone of the level that most deployments have."""
+    """Return the colour class of the most common level."""
     counted = by_level(one.levels)
     return _TONES.get(max(counted, key=lambda entry: entry[1])[0], "silent") if counted else "silent"
 
@@ -179,17 +178,17 @@ def _levels_shown(one: IssuerForecast) -> list[str]:
 
 
 def _wholes(one: IssuerDiff) -> int:
-    """Return the length of the longer of the two bars, so that both have one measure."""
+    """Return the larger of the two totals, so that both bars use the same scale."""
     return max(sum(one.before.values()), sum(one.after.values()))
 
 
 def _shares(shares: Shares) -> tuple[Part, ...]:
-    """Return the bar of what is owed to what; a share below nothing has no part in it, and the others fill the bar."""
+    """Return the bar of causes. Negative shares are omitted, and the others fill the bar."""
     parts = [max(Fraction(0), part) for part in shares]
     return bar(zip(OWED_TO, parts, strict=True), sum(parts, Fraction(0)))
 
 
 def _because(one: IssuerDiff) -> Sequence[tuple[str, Any]]:
-    """Return the clauses behind each kind of move, worst first."""
+    """Return the clauses responsible for each kind of change, worst first."""
     kinds = (*KINDS, *(kind for kind in one.because if kind not in KINDS))
     return [(kind, one.because[kind]) for kind in kinds if one.because.get(kind)]

@@ -1,8 +1,7 @@
-"""The days on which a fleet will move -> an iCalendar file (RFC 5545), one all-day event a day.
+"""Render a fleet forecast as an iCalendar file (RFC 5545), with one all-day event per date.
 
-In: a `FleetForecast`. Out: the file as text, lines ended by CRLF. What one would get wrong: a calendar program knows an event again by its
-UID, so it is made of the inventory and the day alone: tomorrow's forecast of the same inventory replaces today's events. DTSTAMP is
-the day up to which publications count, never the clock, so the same forecast gives the same bytes.
+The UID depends only on the inventory and the date, so a later forecast replaces the earlier events. DTSTAMP is the publication cut-off
+date, not the current time, so the same forecast always gives the same bytes.
 """
 
 from __future__ import annotations
@@ -31,7 +30,7 @@ PRODUCT = "-//supportable//fleet forecast//EN"
 
 
 def render_forecast(found: FleetForecast) -> str:
-    """Return the calendar; where nothing moves it holds one journal entry that says so, because a calendar must hold something."""
+    """Render the calendar. A calendar cannot be empty, so a forecast without changes gets one journal entry."""
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
@@ -41,7 +40,7 @@ def render_forecast(found: FleetForecast) -> str:
     calendar.add("version", "2.0")
     calendar.add("x-wr-calname", f"Support dates for {printable(found.where)}")
     ends = {one.day for one in found.losses}
-    # What a level does on the first day without support is no second event: the release that ends is named on its last day.
+    # An end of support is shown on its last day, so the level drop on the next day gets no second event.
     told = {turn.day for one in found.issuers for turn in one.turns if day_from(turn.day, -1) not in ends}
     days, noun = sorted({*ends, *told}), noun_of(found.report)
     for day in days:
@@ -81,7 +80,7 @@ def _fill(component: Component, found: FleetForecast, day: str, summary: str, de
 
 
 def _summary(turns: Sequence[tuple[str, Turn]]) -> str:
-    """Return the largest fall of the day: two issuers may speak of the same deployments, so falls are not added up over issuers."""
+    """Describe the largest drop on a date. Drops are not summed over issuers, because they may concern the same deployments."""
     issuer, worst = max(turns, key=lambda entry: entry[1].falling)
     if worst.falling:
         others = sum(turn.falling > 0 for _, turn in turns) - 1

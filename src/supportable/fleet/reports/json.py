@@ -1,7 +1,6 @@
-"""What became of a fleet -> JSON: schemas `supportable/fleet/1`, `supportable/fleet-forecast/1`, `supportable/fleet-diff/1`.
+"""Render fleet checks, forecasts and comparisons as deterministic JSON.
 
-In: values of `fleet/results.py`. Out: one document; the same values give the same bytes. What one would get wrong: a share is a
-numerator and a denominator, because its decimal is rounded and need not add up. Characters that steer a terminal are written as `\\u`.
+Shares are written as numerator and denominator, because rounded decimals need not add up.
 """
 
 from __future__ import annotations
@@ -76,12 +75,12 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
 
 
 def statuses(answers: FleetAnswers) -> dict[str, Any]:
-    """Return how many deployments have which status, and how many of those that are supported are so on conditions."""
+    """Return the counts by status, and the number of deployments that are supported with conditions."""
     return {"statuses": dict(answers.statuses), "conditional": answers.conditional}
 
 
 def _matter(one: Matter | Loss) -> dict[str, Any]:
-    """Return what is the matter, or what ends, as plain values."""
+    """Convert a problem or an end of support to plain values."""
     groups = [{"value": name, "deployments": count} for name, count in one.groups]
     told = {name: value for name, value in one._asdict().items() if name != "also"}
     return {**told, "keys": list(one.keys), "groups": groups}
@@ -146,7 +145,7 @@ def render_diff(found: FleetDiff) -> str:
 
 
 def document(tree: Mapping[str, Any]) -> str:
-    """Return a tree as JSON; characters that steer a terminal are escaped."""
+    """Serialise a tree as JSON, escaping control characters."""
     written = json.dumps(tree, indent=2, ensure_ascii=False)
     if not written.replace("\n", "").isprintable():
         written = "".join(one if one == "\n" or one.isprintable() else json.dumps(one)[1:-1] for one in written)
@@ -181,7 +180,7 @@ def _shares(shares: Shares) -> dict[str, dict[str, Any]]:
 
 
 def unread(report: Any) -> dict[str, Any]:
-    """Return what became of the rows of an inventory that were not taken, and what was not understood."""
+    """Return the data-quality report of an inventory: skipped rows, unrecognised values and notes."""
     return {
         "rows": report.rows,
         "rows_set_aside": report.rows_set_aside,

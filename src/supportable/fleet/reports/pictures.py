@@ -1,8 +1,7 @@
-"""Numbers -> where the parts of a picture stand: stacked bars, and the step curve of a forecast.
+"""Lay out the step chart of a forecast.
 
-In: counts and days. Out: places in per cent of the room a picture has, as texts, so that a picture may be as wide as the page and its
-words keep their size. What one would get wrong: widths are differences of rounded edges, so that they add up exactly; widths
-that were rounded one by one leave gaps.
+Positions are percentages, so a chart scales with the page while its labels keep their size. Widths are differences of rounded edges,
+because rounding each width separately leaves gaps.
 """
 
 from __future__ import annotations
@@ -17,11 +16,11 @@ from supportable.pages.numbers import number
 from supportable.pages.pictures import Label, axis, percent, written
 
 APART = 7
-"""Per cent of the height that two labels beside a curve need between them."""
+"""The minimum distance between two labels beside the chart, in per cent of its height."""
 
 
 _Step = tuple[int, Mapping[str, int]]
-"""Where a step begins, and the levels from there on."""
+"""The start of a step, and the levels from then on."""
 
 
 class Block(NamedTuple):
@@ -35,7 +34,7 @@ class Block(NamedTuple):
 
 
 class Mark(NamedTuple):
-    """A day on which deployments move: its number in the list below the picture, and whether any fall."""
+    """A date on which levels change: its number in the list below the chart, and whether any level drops."""
 
     number: int
     at: str
@@ -44,7 +43,7 @@ class Mark(NamedTuple):
 
 
 class Curve(NamedTuple):
-    """The picture of a forecast. `within` are labels of levels that do not last, inside the picture; `beside` of those that do."""
+    """A forecast chart. `beside` labels the levels that remain at the end; `within` labels the others inside the chart."""
 
     blocks: tuple[Block, ...]
     marks: tuple[Mark, ...]
@@ -55,12 +54,12 @@ class Curve(NamedTuple):
 
     @property
     def digits(self) -> int:
-        """How many characters the widest number beside the picture has."""
+        """The length of the longest number on the vertical axis."""
         return max((len(one.text) for one in self.counts), default=1)
 
 
 def curve(one: IssuerForecast, first: str, until: str) -> Curve:
-    """Return the picture of one issuer's forecast between two days."""
+    """Lay out one issuer's forecast between two dates."""
     start, end = date.fromisoformat(first), date.fromisoformat(until)
     span = max(1, (end - start).days)
 
@@ -84,7 +83,7 @@ def curve(one: IssuerForecast, first: str, until: str) -> Curve:
 
 
 def _heights(levels: Mapping[str, int], whole: int) -> Iterable[tuple[str, int, int]]:
-    """Yield each level with the edges of its band, measured from the foot."""
+    """Yield each level with the edges of its band, measured from the bottom."""
     before, edge = 0, 0
     for level, count in by_level(levels):
         before += count
@@ -127,7 +126,7 @@ def _beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:
 
 
 def _within(steps: Sequence[_Step], edges: Sequence[int], whole: int, lasting: Mapping[str, int]) -> Iterable[Label]:
-    """Yield a label, where there is room for one, for each level that is gone at the end."""
+    """Yield a label for each level that no longer occurs at the end, if there is room."""
     bands = [{level: (foot, top) for level, foot, top in _heights(levels, whole)} for _, levels in steps]
     for level in (one for one in LEVELS if not lasting.get(one)):
         best, label = 0, None

@@ -1,7 +1,4 @@
-"""A plan for a fleet -> one HTML page that stands alone: what is due now and by which day, what no plan mends, and what to find out.
-
-In: a `FleetPlanned`. Out: the page, by the template and the rules of `pages`; the words are those of `plan_words.py`.
-"""
+"""Render a fleet plan as a self-contained HTML page, with the wording shared by all formats."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""A plan for a fleet -> JSON: schema `supportable/fleet-plan/1`, everything that the text says and what it leaves out.
-
-In: a `FleetPlanned`. Out: one document; the same values give the same bytes. A value that is known not to be there is `null`.
-"""
+"""Render a fleet plan as deterministic JSON (`supportable/fleet-plan/1`). An absent value is `null`."""
 
 from __future__ import annotations
 

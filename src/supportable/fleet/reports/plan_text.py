@@ -1,4 +1,4 @@
-"""A plan for a fleet -> text for a terminal: what is due now and by which day, what no plan mends, and what to find out."""
+"""Render a fleet plan as terminal text: tasks by due date, blockers and open questions."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from supportable.pages.words import filled, printable
 
 SHOWN = 8
 _COUNT = 7
-"""Columns of a number of clusters."""
+"""The width of the column of counts."""
 
 
 def render(planned: FleetPlanned, width: int = 80) -> str:

@@ -1,7 +1,4 @@
-"""The words that every report about a plan for a fleet shares.
-
-In: values of `fleet/plan_results.py`. Out: texts, printable and not yet escaped for any format.
-"""
+"""Wording shared by all fleet plan reports. The strings are not escaped for any format."""
 
 from __future__ import annotations
 
@@ -32,7 +29,7 @@ _OTHERS = {
     "not found": "For {}, no plan was found within the time limit, but one may exist.",
     "not searched": "For {}, no plan was made because there are too many distinct configurations: plan for part of the inventory.",
 }
-"""What is said beside the headline, by outcome."""
+"""The sentence shown after the headline for each outcome."""
 
 ESTIMATES = (
     "Effort figures are our estimates, not the vendor's. Facts missing from the inventory are assumed, as in `check`. "
@@ -42,7 +39,7 @@ _WHY_MAX = 3
 
 
 def row_words(way: FleetWay, called: Mapping[str, Sequence[str]]) -> list[str]:
-    """Return the changes of one deployment, with the names of its own items, in their order."""
+    """Describe the changes for one deployment, using the names of its own items."""
     return [_row_change(change, slots, way, called) for change, slots in way.changes.items()]
 
 
@@ -62,13 +59,13 @@ def _row_change(change: Change, slots: Sequence[FactRef], way: FleetWay, called:
 
 
 def own_name(owner: str, names: Sequence[str]) -> str:
-    """Return what a deployment calls the item that stands at a place of its configuration; an item that stands for each keeps its name."""
+    """Return a deployment's name for the item at a position in its configuration; a placeholder item keeps its name."""
     place = owner.rpartition(" ")[2].strip("()")
     return names[int(place) - 1] if place.isdigit() and int(place) <= len(names) else owner
 
 
 def change_words(told: ChangeReport) -> str:
-    """Return one change as something to do."""
+    """Describe one change as an instruction."""
     change = told.change
     if change.field in LISTINGS:
         return f"check that the list of {change.field} is complete"
@@ -79,14 +76,14 @@ def change_words(told: ChangeReport) -> str:
 
 
 def head(planned: FleetPlanned) -> str:
-    """Return what was planned, when, and until when it is to last."""
+    """Describe the inventory, date and target of the plan."""
     whom = f" by {joined([issuer_name(one) for one in planned.named])}" if planned.named else ""
     aim = f"{planned.level} support{whom} until {day_in_words(planned.until)}"
     return f"{printable(planned.where)}, {days_in_words(planned.as_of, planned.known)}. Target: {aim}."
 
 
 def headline(planned: FleetPlanned) -> str:
-    """Return in one sentence what the plan comes to."""
+    """Summarise the plan in one sentence."""
     noun = noun_of(planned.report)
     whole = many(planned.report.deployments, noun)
     now = sum(one.deployments for one in planned.jobs if one.by is None)
@@ -107,7 +104,7 @@ def headline(planned: FleetPlanned) -> str:
 
 
 def beside(planned: FleetPlanned) -> Iterator[str]:
-    """Yield how the other clusters stand, and which rows are lost."""
+    """Yield sentences about the remaining clusters and the skipped rows."""
     if planned.lasting:
         yield f"No change is needed for {number(planned.lasting)}."
     yield from (words.format(number(planned.deployments[one])) for one, words in _OTHERS.items() if planned.deployments[one])
@@ -121,30 +118,30 @@ def beside(planned: FleetPlanned) -> Iterator[str]:
 
 
 def by_day(planned: FleetPlanned) -> list[tuple[str, list[Job]]]:
-    """Return the work under titles that say when it is due."""
+    """Group the jobs under headings with their due dates."""
     return [(f"By {day_in_words(day)}" if day else "Now", list(jobs)) for day, jobs in groupby(planned.jobs, key=lambda one: one.by)]
 
 
 def why(job: Job) -> str:
-    """Return what is the matter, with the number of clusters where it is not all."""
+    """Describe the reasons for a job, with counts for those that apply to only some of its clusters."""
     told = [text if count == job.deployments else f"{text.rstrip('.')} ({number(count)})." for text, count in job.why[:_WHY_MAX]]
     return " ".join(told) + (f" And {number(len(job.why) - _WHY_MAX)} more." if len(job.why) > _WHY_MAX else "")
 
 
 def takes(job: Job) -> str:
-    """Return how long the work takes."""
+    """Describe the effort of a job."""
     return f"{sentence(how_long(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
 
 
 def which(job: Job) -> str:
-    """Return some of the clusters, and whose they are."""
+    """List example clusters of a job, and their owners."""
     more = [f"{number(job.deployments - len(job.keys))} more"] if job.deployments > len(job.keys) else []
     whose = job.groups[0][0] if job.groups and job.groups[0][1] == job.deployments else groups_words(job.groups)
     return joined([*job.keys, *more]) + (f" ({whose})" if whose else "")
 
 
 def lists(planned: FleetPlanned) -> list[tuple[str, Groups]]:
-    """Return what is said below the work: titles, and texts with numbers of clusters."""
+    """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
     walls = tuple((f"{' '.join(one.walls)} For example: {printable(one.key)}.".strip(), one.deployments) for one in planned.blocked)
     waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in planned.waiting)
     found = (

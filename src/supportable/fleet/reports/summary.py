@@ -1,4 +1,4 @@
-"""A checked fleet -> the first page of its report: the rows of the picture, and the actions in words."""
+"""The first page of the HTML report: the rows of the chart and the wording of the top actions."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ STANDINGS = {
     CONDITIONAL: LABELS[CONDITIONAL],
     "supported": LABELS["supported"],
 }
-"""The label of each status, in the order of the picture."""
+"""The label of each status, in chart order."""
 
 STANDING_FILLS = {**FILLS, ENDED: ENDED, IN_SUPPORT: IN_SUPPORT}
 _PAST = ("not-supported", "limited", ENDED)
 
 
 class Row(NamedTuple):
-    """Deployments by status: all of them, or those of one owner. `name` is `None` for those that have no owner."""
+    """Counts by status for the fleet or one owner. `name` is `None` for deployments without an owner."""
 
     name: str | None
     counts: Mapping[str, int]
@@ -69,13 +69,13 @@ def whole_row(answers: FleetAnswers) -> Row:
 
 
 def owner_rows(answers: FleetAnswers) -> list[Row]:
-    """Return rows that add up to the fleet, those with most findings first; none where there is nothing to split."""
+    """Return one row per owner, most problems first; empty if there are fewer than two."""
     rows = [_row(name, counts) for name, counts in answers.standings_by_group.items()]
     return sorted(rows, key=lambda one: (-one.failing, -one.whole, one.name or "")) if len(rows) > 1 else []
 
 
 def cut(rows: list[Row], shown: int) -> list[Row]:
-    """Return at most `shown` rows, the last of them the sum of all that do not fit."""
+    """Return at most `shown` rows; the last is the sum of those that do not fit."""
     if len(rows) <= shown:
         return rows
     others = rows[shown - 1 :]
@@ -83,14 +83,14 @@ def cut(rows: list[Row], shown: int) -> list[Row]:
 
 
 def unbroken(prose: str) -> str:
-    """Return a sentence in which no line can end inside a number; `replace` keeps what a template has escaped marked as that."""
+    """Prevent line breaks inside numbers. Using `replace` preserves the template's marking of escaped text."""
     for digits in re.findall(r"\b\d{1,3}(?: \d{3})+\b", prose):
         prose = prose.replace(digits, digits.replace(" ", "\N{NO-BREAK SPACE}"), 1)
     return prose
 
 
 def missing(report: Any) -> Iterator[str]:
-    """Yield what the numbers of the first page lack; the causes stand below it."""
+    """Yield a short note on the data that the first page's figures do not include."""
     if report.rows_set_aside:
         yield f"Not counted: {number(report.rows_set_aside)} of {many(report.rows, 'row')} of the inventory."
     yield from without_release(report)
@@ -106,7 +106,7 @@ def reasons(action: Action) -> str:
 
 
 def terms(action: Action) -> Iterator[str]:
-    """Yield when an action is due, how long it takes, and whose deployments it is for."""
+    """Yield an action's due date, effort and owners."""
     later = action.deployments - action.now
     if action.by is None:
         yield "Due now"
@@ -121,7 +121,7 @@ def terms(action: Action) -> Iterator[str]:
 
 
 def left_out(actions: Actions, noun: str) -> Iterator[str]:
-    """Yield how far the actions shown reach, and what was not worked out."""
+    """Yield sentences on how many deployments the top actions cover, and which were not planned."""
     shown, others = actions.ranked[:ACTIONS_SHOWN], actions.ranked[ACTIONS_SHOWN:]
     helped, later = (sum(one.deployments for one in some) for some in (shown, others))
     needs = f"{many(actions.needing, noun)} need{'s' if actions.needing == 1 else ''} work now or by {day_in_words(actions.until)}"

@@ -1,8 +1,4 @@
-"""What became of a fleet, in words, for a terminal.
-
-In: what `fleet/judging` hands over. Out: text: levels first, then the reasons, then what to fetch next, then groups, then what could not be
-read.
-"""
+"""Render a fleet check as terminal text, with helpers shared by the other text reports."""
 
 from __future__ import annotations
 
@@ -33,7 +29,7 @@ MORE = "Use `--full` for details by vendor, or `--format html` for a report page
 
 
 def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
-    """Return the summary of `fleet check`; what each issuer's documents say stands in it where there are no answers, or with `full`."""
+    """Render the summary. The details by issuer appear only with `full`, or if there are no answers."""
     dates = days_in_words(fleet.as_of, fleet.known)
     lines = [*filled(f"{printable(fleet.where)}: {counted_in_words(fleet.report)}, {dates}", width, 0, 2)]
     lines += filled(printable(check_headline(fleet)), width, 0, 2)
@@ -66,7 +62,7 @@ ENDINGS_SHOWN = POINTS_SHOWN = 5
 
 
 def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
-    """Yield how many are supported, what is the matter with the others, what to find out, and what ends next."""
+    """Yield the counts by status, the problems, the open questions and the upcoming end-of-support dates."""
     answers = fleet.answers
     if answers is not None:
         whole = sum(answers.statuses.values())
@@ -94,29 +90,29 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
 
 
 def loss_lines(losses: Iterable[Loss], width: int) -> Iterator[str]:
-    """Yield what leaves support, with the number of deployments that have it."""
+    """Yield each end of support with the number of affected deployments."""
     for one in losses:
         yield from counted_line(one.deployments, printable(f"{day_in_words(one.day)}: {one.text}. {_whose(one.groups, one.keys)}"), width)
 
 
 def _whose(groups: Groups, keys: Sequence[str]) -> str:
-    """Return whose deployments they are, or some of them where nobody said so."""
+    """List the owners of some deployments, or example keys if there are no labels."""
     return f"{groups_words(groups)}." if groups else f"For example: {', '.join(keys[:3])}."
 
 
 def counted_line(count: int, text: str, width: int) -> Iterator[str]:
-    """Yield a number, and beside it what it is the number of."""
+    """Yield a right-aligned count followed by its wrapped description."""
     yield from filled(f"{number(count):>12}  {text}", width, 2, 16)
 
 
 def clause_words(clause: str, says: Mapping[str, str]) -> str:
-    """Return a clause with what it says."""
+    """Return a clause's id and text."""
     said = printable(says.get(clause, ""))
     return f"{printable(clause)}: {said}" if said else printable(clause)
 
 
 def reason_lines(reasons: Sequence[Reason], says: Mapping[str, str], width: int) -> Iterator[str]:
-    """Yield the clauses behind a change, each with a deployment."""
+    """Yield the clauses responsible for a change, each with an example deployment."""
     for one in reasons[:SHOWN]:
         words = printable(one.finding) if one.finding else clause_words(one.clause, says)
         yield from counted_line(one.deployments, f"{words.rstrip('.')}; for example `{printable(one.key)}`", width)
@@ -163,7 +159,7 @@ def _issuer(one: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator
 
 
 def _groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
-    """Yield the largest groups; a single group without a value says nothing that the levels do not."""
+    """Yield the largest groups. A single group without a value is omitted, because it only repeats the totals."""
     if not groups or [group.value for group in groups] == [None]:
         return
     cut = largest(groups, GROUPS_SHOWN)
@@ -182,7 +178,7 @@ def _more(ranked: Sequence[object], noun: str = "rule", shown: int = SHOWN) -> I
 
 
 def unread(report: Any, width: int) -> Iterator[str]:
-    """Yield what became of the rows of an inventory that were not taken, and the names that nobody knew."""
+    """Yield the data-quality report: skipped rows, notes, conflicts and unrecognised values."""
     yield from filled(
         f"{many(report.rows, 'row')}: {number(report.rows - report.rows_set_aside)} read, {number(report.rows_set_aside)} skipped",
         width,

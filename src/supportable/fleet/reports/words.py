@@ -1,8 +1,4 @@
-"""The words and numbers that every report about a fleet shares, so that formats differ in form only.
-
-In: values of `fleet/results.py`. Out: texts, and lists that were cut with what was cut off. What one would get wrong: numbers that
-were rounded one by one need not add up; `tenths` rounds parts together, so that they do.
-"""
+"""Wording for level changes and their causes, shared by all fleet report formats."""
 
 from __future__ import annotations
 
@@ -29,7 +25,7 @@ _CHANGE_VERBS = {
 
 
 def kind_of(kind: str, count: int) -> str:
-    """Return a kind of move as the verb of so many deployments.
+    """Return the verb phrase for a kind of change, in singular or plural.
 
     >>> kind_of("is gone", 1), kind_of("is gone", 2)
     ('was removed', 'were removed')
@@ -43,27 +39,27 @@ def change_in_words(move: Move) -> str:
 
 
 def how_to_get(field: str) -> str:
-    """Return how to get a fact, or nothing where no field has that name."""
+    """Return the hint on how to collect a fact, or an empty string for an unknown field."""
     return collect_hint(field) if field in FIELDS or field in LISTINGS else ""
 
 
 OWED_TO = ("evidence", "policy", "calendar")
-"""What a change may be owed to, as `Shares` names it."""
+"""The possible causes of a change, in the order of `Shares`."""
 
 
 def owed(shares: Shares) -> tuple[tuple[str, str], ...]:
-    """Return what a change is owed to, and to each how many deployments."""
+    """Return each cause with its share in deployments, rounded so that the shares add up."""
     return tuple(zip(OWED_TO, tenths(shares), strict=True))
 
 
 def owed_in_all(changes: Iterable[Shift]) -> Shares:
-    """Return what all changes together are owed to."""
+    """Sum the shares of all changes."""
     sums = [sum(parts, Fraction(0)) for parts in zip(*(change.shares for change in changes), strict=True)]
     return Shares(*sums) if sums else Shares(Fraction(0), Fraction(0), Fraction(0))
 
 
 def kinds_of(moves: Iterable[Move]) -> tuple[tuple[str, int], ...]:
-    """Return the kinds of moves with how many deployments each takes, in the order of the moves."""
+    """Count deployments by kind of change, in order of first appearance."""
     found: dict[str, int] = {}
     for move in moves:
         found[move.kind] = found.get(move.kind, 0) + move.deployments
@@ -71,10 +67,10 @@ def kinds_of(moves: Iterable[Move]) -> tuple[tuple[str, int], ...]:
 
 
 def turn_words(turn: Turn) -> str:
-    """Return in one line what a day does: `12 fall, 1 rises`."""
+    """Summarise the level changes on one date in one line."""
     return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in kinds_of(turn.moves)) or "no changes"
 
 
 def next_drop(one: IssuerForecast) -> Turn | None:
-    """Return the first day on which deployments fall."""
+    """Return the first date on which any deployment drops to a lower level."""
     return next((turn for turn in one.turns if turn.falling), None)
