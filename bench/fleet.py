@@ -1,8 +1,8 @@
-"""Fleets: masks, levels and bounds for every row of a Parquet file, beside the least that reading and hashing it costs.
+"""Measure the lookup tables on a Parquet file against the minimal cost of reading and hashing it.
 
-Engines take turns in one run; ratios inside one run are the result. `python bench/fleet.py` takes some minutes; `--rows`
-chooses the sizes. The columns are those of `workload.py`, 2 % of each fact missing, drawn with numpy from a seed straight
-into Parquet. The hash scan is DuckDB's `bit_xor(hash(...))` over the very columns that the tables read, on as many threads.
+The engines alternate within one run, and the result is the ratio between them. `python bench/fleet.py` takes a few minutes; `--rows` sets
+the sizes. The columns are those of `workload.py`, generated from a seed with 2 % of each fact missing. The hash scan is DuckDB's
+`bit_xor(hash(...))` over the same columns that the tables read, with the same number of threads.
 """
 
 from __future__ import annotations
@@ -152,7 +152,7 @@ def by_loop(path: Path, tables: Tables, limit: int = 5000) -> tuple[int, int]:
 
 
 def zen_of(path: Path, pack: Pack, limit: int = 5000) -> Callable[[], float] | None:
-    """Return what times zen-engine's fastest interface over ready dictionaries (which is in its favour), in rows a second."""
+    """Return a function that measures zen-engine's fastest interface in rows per second, on prepared dictionaries (which favours it)."""
     try:
         from peers import zen_expression
 
@@ -181,7 +181,7 @@ def by_sql(path: Path, tables: Tables) -> tuple[int, int]:
 
 
 def check_sample(path: Path, tables: Tables, count: int = 2000) -> int:
-    """Return how many of some rows are not what the compiled evaluator says (and, for a tenth, the reference)."""
+    """Count the sampled rows that differ from the compiled evaluator, and for a tenth of them from the reference evaluator."""
     batch = next(pq.ParquetFile(path).iter_batches(count))
     result = next(iterate(tables, [batch], 1))
     outcomes = outcomes_of(tables, result).tolist()

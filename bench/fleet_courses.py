@@ -1,7 +1,7 @@
-"""`fleet check`, `diff` and `forecast` as whole commands on a messy inventory: each as a multiple of one check without output.
+"""Time `fleet check`, `diff` and `forecast` on the messy inventory of `inventory.py`, as multiples of one check without output.
 
-`python bench/fleet_courses.py` takes some minutes; `--rows` chooses the sizes (rows of nodes). Each command is a process of its own, with
-the cache of packs warm; what counts is its processor time, for a busy machine moves the clock. The inventory is that of `inventory.py`.
+`python bench/fleet_courses.py` takes a few minutes; `--rows` sets the numbers of node rows. Each command runs in its own process with a
+warm pack cache. Processor time is measured, because wall time varies with the machine's load.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ print("", os.waitstatus_to_exitcode(status), used.ru_utime + used.ru_stime, used
 
 
 def save_masks(normal: Path, out: Path) -> None:
-    """Judge the normal form by every pack of Microsoft joined, and write the masks of each row: the least that a row can say."""
+    """Evaluate the normal form against all Microsoft packs, and write only the masks: the smallest possible result per row."""
     import pyarrow.parquet as pq
 
     from supportable.fleet.engines.tables import Judging, compile_tables, result_schema
@@ -79,7 +79,7 @@ def commands(nodes: Path, later: Path, mapping: Path, folder: Path) -> dict[str,
 
 
 def main() -> None:
-    """Measure, and print a table a size."""
+    """Measure, and print one table per size."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--rows", type=int, nargs="*", default=[100_000, 1_000_000])
     parser.add_argument("--times", type=int, default=3)

@@ -1,8 +1,8 @@
-"""What answers cost in `fleet check`, on an estate as people have them, beside another version of the program.
+"""Measure the cost of answers in `fleet check` on a realistic estate, compared with another version of the program.
 
-`python bench/fleet_estate.py --against FOLDER` takes some minutes; FOLDER holds the package `supportable` of that version. Nodes of a
-cluster are alike, each customer has a domain, some cells are empty. An answer is paid for once for all clusters with the same facts, so
-the last line gives what each further row costs. In the inventory of `inventory.py` nearly all clusters differ.
+`python bench/fleet_estate.py --against FOLDER` takes a few minutes; FOLDER contains that version's `supportable` package. The nodes of a
+cluster are identical, each customer has one domain, and some cells are empty. Clusters with the same facts are answered once, so the last
+line shows the cost of each additional row. In `inventory.py`, by contrast, nearly all clusters differ.
 """
 
 from __future__ import annotations

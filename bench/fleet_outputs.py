@@ -63,7 +63,7 @@ def write(where: str, rows: list[Any]) -> None:
 
 
 def by_row(kind: str, path: Path, rows: list[Any]) -> None:
-    """Write rows with the libraries of Python, one row at a time: what one would write first."""
+    """Write rows one at a time with Python's own libraries, as a naive baseline."""
     with path.open("w", encoding="utf-8", newline="") as stream:
         if kind == "jsonl":
             for batch in rows:

@@ -1,8 +1,8 @@
-"""What plans and answers cost in a fleet: `python bench/fleet_waiting.py [--against CHECKOUT] [--rounds N]`.
+"""Measure the cost of plans and answers in a fleet: `python bench/fleet_waiting.py [--against CHECKOUT] [--rounds N]`.
 
-Measures `fleet plan` as a multiple of `fleet check` on the estate of `fleet_estate.py`, and what `fleet check` pays for each cluster that
-differs (the command, less the same with `--different 0`) beside the released commit, on the messy inventory of `inventory.py` and on the
-estate. Processor time with a warm cache, the commands in turns, the median of the ratios within a round. Nothing fails because it is slow.
+Reports `fleet plan` as a multiple of `fleet check` on the estate of `fleet_estate.py`. Also compares the cost per distinct cluster (`fleet
+check` minus the same with `--different 0`) with the released commit, on the estate and on the inventory of `inventory.py`. Figures are
+medians of the ratios of processor time within a round, with a warm cache. A slow result is not a failure.
 """
 
 from __future__ import annotations

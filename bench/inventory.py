@@ -1,10 +1,9 @@
-"""A realistic inventory of any size, the same for the same seed: what tools export, not what they should.
+"""Generate a realistically messy inventory of any size, reproducibly from a seed.
 
-Names in several spellings, cases and with trailing spaces; abbreviations that no document uses; missing facts; lists of nodes of
-which some are missing; rows that stand twice, and some that contradict each other; several customers that use the same ids.
-`rows_of_nodes` and `rows_of_deployments` yield Arrow batches; the mappings that read them are beside them. Command line:
+It has inconsistent spelling, case and spacing, unofficial abbreviations, missing facts and nodes, duplicate and contradictory rows, and
+customers that use the same ids. `rows_of_nodes` and `rows_of_deployments` yield Arrow batches; their mappings are defined here too.
 
-    python bench/inventory.py nodes 1000000 /tmp/nodes.csv       (or .parquet; `deployments` for one row a deployment)
+    python bench/inventory.py nodes 1000000 /tmp/nodes.csv    (or .parquet; `deployments` for one row per deployment)
 """
 
 from __future__ import annotations
@@ -189,7 +188,7 @@ def _chunks(rows: int) -> Iterator[tuple[int, int]]:
 
 
 def _clusters(count: int, chunk: int, seed: int) -> dict[str, Any]:
-    """What belongs to a whole cluster; customers count their clusters alike, so that ids alone are no keys."""
+    """The cluster-level columns. Customers number their clusters in the same way, so ids alone are not unique."""
     random = numpy.random.default_rng([seed, chunk, 0])
     stated = random.choice([1, 2, 2, 2, 2, 3, 4], count)
     ids = numpy.char.add("CL-", (numpy.arange(count) // 3 + chunk * CHUNK_ROWS).astype(str))

@@ -1,7 +1,7 @@
-"""Parquet files judged by tables: each thread reads its own row groups and judges what it read.
+"""Evaluate normalised Parquet files with lookup tables, returning the results in row order.
 
-In: tables and files in the normal form of a fleet. Out: results in the order of the rows. Reading is most of the work, so that
-reading and judging in one thread each would leave one of them waiting.
+Each thread reads its own row groups and evaluates them. Reading is most of the work, so separate threads for reading and evaluating would
+leave one idle.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Answers about fleets that reports are tried on: one that is like a real one, one that holds nothing, and generated ones."""
+"""Fleet results for testing reports: a realistic one, empty ones and generated ones."""
 
 from __future__ import annotations
 
@@ -190,7 +190,7 @@ def forecast(days: tuple[str, ...] = ()) -> FleetForecast:
 
 
 def diff() -> FleetDiff:
-    """Two inventories compared, with shares that are no whole numbers and one below nothing."""
+    """A comparison of two inventories, with fractional shares and a negative one."""
     changes = (
         Shift(Move("falls", "full", "unsupported", 41_200, "contoso/mail-07"), Shares(Fraction(1200), Fraction(40_000), Fraction(0))),
         Shift(Move("falls", "full", "limited", 7_001, "fabrikam/x-1"), Shares(Fraction(7001, 3), Fraction(7001, 6), Fraction(7001, 2))),
@@ -241,7 +241,7 @@ HOSTILE_TEXTS = (
 
 
 def hostile(text: str) -> tuple[FleetCheck, FleetForecast, FleetDiff]:
-    """Answers in which every text that came from somebody is this one."""
+    """Results in which every text from an inventory or pack is this one."""
     report = InventoryReport(
         9, 5, 1, (SetAside(Place(text, 3), text),), ((text, 1),), (UnknownName(text, text, 1),), 1, 0, 1,
         (DuplicateKey(text, 2, text),), ((text, 1),), 0, (text,), (text,),

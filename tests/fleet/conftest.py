@@ -1,4 +1,4 @@
-"""What the tests of fleets share."""
+"""Fixtures shared by the fleet tests."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def _tables_compiled_once() -> Iterator[None]:
 
 @pytest.fixture
 def nobody() -> Iterator[str]:
-    """HOST:PORT of a socket of this test that does not listen, so that nothing else can answer there."""
+    """HOST:PORT of a bound socket that does not listen, so that nothing else can respond there."""
     with socket.socket() as held:
         held.bind(("127.0.0.1", 0))
         yield f"127.0.0.1:{held.getsockname()[1]}"

@@ -1,4 +1,4 @@
-"""The answers of a fleet: each row as `check` answers it, counted by what is the matter."""
+"""Each row of a fleet gets the answer of `check`, and the answers are counted by problem."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ pyarrow = pytest.importorskip("pyarrow")
 
 
 def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
-    """Two clusters with one fault are one matter with both keys, and the statuses add up to the rows."""
+    """Two clusters with the same fault make one problem with both keys, and the statuses add up to the rows."""
     from supportable.fleet.engines.answers import STATUSES, Answering
     from supportable.policy.load import prepare
 
@@ -39,8 +39,8 @@ def test_a_fleet_in_which_too_many_differ_has_no_answers():
     assert answering.found() is None and answering.too_many
 
 
-def test_names_tell_no_answers_apart(monkeypatch):
-    """Clusters that differ in names, order of nodes and customer alone are answered once, and each customer has its number."""
+def test_names_do_not_affect_answers(monkeypatch):
+    """Clusters that differ only in names, node order and customer are answered once, and counted per customer."""
     from supportable.fleet.engines import answers
 
     def row(key, customer, systems):
@@ -62,8 +62,8 @@ def test_names_tell_no_answers_apart(monkeypatch):
     )
 
 
-def test_rows_are_alike_only_where_no_answer_tells_them_apart():
-    """A domain that all nodes share counts as any other; one that differs, a swapped fact and one more node count."""
+def test_rows_are_grouped_only_if_their_answers_must_be_equal():
+    """The name of a shared domain is irrelevant; differing domains, a swapped fact and an extra node are not."""
     from supportable.fleet.engines.marks import Marking
 
     def nodes(*each):
@@ -85,8 +85,8 @@ def test_rows_are_alike_only_where_no_answer_tells_them_apart():
     assert marking.marks(batch.slice(3)).tolist() == marks[3:]
 
 
-def test_an_extension_that_is_over_is_the_reason_of_the_worse():
-    """Where an end was known before, what changed is that no extension covers it."""
+def test_expired_extended_support_is_the_reason_for_a_worse_answer():
+    """If the end of support was already known, the change is that extended support no longer covers it."""
     before = Answer("open", "", findings=(problem("A ended.")._replace(unless="you bought more"),))
     (found,) = compared({"a": before}, {"a": Answer("limited", "", findings=(problem("A ended."),))})
 
@@ -97,8 +97,8 @@ def problem(text: str) -> Problem:
     return Problem(issuer="x", clause="c", status="limited", text=text, fix=None, unless=None, words="", document="", address="", where=())
 
 
-def test_a_comparison_says_what_became_worse_better_and_open_and_why():
-    """What is newly the matter is the reason of the worse, what is mended that of the better, the question that of the open."""
+def test_a_comparison_gives_the_reason_for_each_change():
+    """The reason is the new problem, the resolved problem or the open question."""
     fine, ended, two = (
         Answer("supported", ""),
         Answer("limited", "", findings=(problem("A ended."),)),

@@ -1,4 +1,4 @@
-"""What changes are owed to."""
+"""Splitting a change between its causes."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ def test_shares_are_the_mean_over_all_orders(states):
 
 
 @given(STATES, st.integers(0, 2))
-def test_what_makes_no_difference_has_no_share(states, factor):
-    """A factor that changes no state, whatever the others are, is owed nothing."""
+def test_an_irrelevant_factor_has_no_share(states, factor):
+    """A factor that never changes the state gets a share of zero."""
     same = {mix: states[tuple(0 if at == factor else one for at, one in enumerate(mix))] for mix in MIXES}
     assert shares(same)[factor] == 0
 

@@ -105,8 +105,8 @@ def test_explain_is_what_check_says(inventory, command, tmp_path):
         assert json.loads(shown.stdout)["verdicts"][0]["level"] == (rows[key]["level"] or None)
 
 
-def test_the_summary_says_what_nobody_understood(inventory, command):
-    """Levels add up to the deployments; unknown names stand with their counts; the fact to fetch next has its share."""
+def test_the_summary_lists_unrecognised_values(inventory, command):
+    """Levels add up to the deployments, unrecognised values have counts, and the next fact to collect has its share."""
     table, mapping = inventory
     done = command("fleet", "check", table, "--mapping", mapping, "--document", "KB810986", "--format", "json", "--deciding")
     said = json.loads(done.stdout)
@@ -130,8 +130,8 @@ def test_parquet_holds_the_same_rows(inventory, tmp_path):
     assert pq.read_table(tmp_path / "out.parquet").to_pylist() == lines
 
 
-def test_bad_input_is_told_in_a_sentence_and_writes_nothing(inventory, command, tmp_path):
-    """A mapping of a column that is missing, an unknown field, an ending, an inventory that is not there: one sentence, nothing written."""
+def test_bad_input_gives_one_sentence_and_writes_nothing(inventory, command, tmp_path):
+    """Covers a missing column, an unknown field, a wrong extension and a missing inventory."""
     table, mapping = inventory
     wrong = tmp_path / "wrong.yaml"
     for text, part in (
@@ -172,7 +172,7 @@ run()
 
 
 def test_an_interrupted_query_ends_with_one_line(inventory):
-    """Ctrl-C while DuckDB works is told like any other."""
+    """Ctrl-C during a DuckDB query is reported like any other interruption."""
     done = subprocess.run([sys.executable, "-c", INTERRUPTED, "fleet", "init", inventory[0]], capture_output=True, text=True, timeout=120)
 
     assert (done.returncode, done.stderr) == (130, "supportable: interrupted\n")

@@ -21,7 +21,7 @@ def test_the_mapping_of_the_page_is_read():
 
 
 def test_the_page_names_every_key_table_and_kind_of_file():
-    """Whatever a mapping may say, and whatever can be read, stands on the page."""
+    """The pages mention every mapping key and every supported file type."""
     words = [*_TOP, *_COLUMN, *ROWS, *ENCODINGS, *load_names(), *SUFFIXES, "despite-lost-rows"]
 
     assert [word for word in words if f"`{word}`" not in PAGE] == []

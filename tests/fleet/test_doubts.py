@@ -1,4 +1,4 @@
-"""What an inventory says is never lost on the way to the answer: neither a stated absence nor what nobody understood."""
+"""Stated absences and unrecognised values are preserved all the way to the answer."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ def statuses(asked: judging.Asked) -> dict[str, str]:
     return {one.key: one.status for one in judging.check_fleet(asked, None, lambda _: None, None).answers.each}
 
 
-def test_what_was_said_is_not_taken_for_ordinary(asked, tmp_path):
-    """The check, the check of the normal form and the plan all keep absences and doubts."""
+def test_stated_absences_and_doubts_are_not_replaced_by_assumptions(asked, tmp_path):
+    """This holds for the check, the check of the normal form and the plan."""
     judging.normalise(asked, tmp_path / "normal.parquet")
     plan_fleet(asked, Request(), tmp_path / "plan.jsonl", lambda _: None, None)
     planned = map(json.loads, (tmp_path / "plan.jsonl").read_text().splitlines())

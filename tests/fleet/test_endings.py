@@ -1,4 +1,4 @@
-"""What a fleet loses: each release that leaves support is named, whatever else is known, the same in every form."""
+"""Every release that reaches end of support is reported, regardless of other facts, in every format."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def forecast(asked):
 
 
 def test_a_release_ends_for_each_cluster_that_has_it(forecast):
-    """A cluster that is not supported already, or little known, loses its system all the same; one with two nodes counts once."""
+    """This includes clusters that are already unsupported or mostly unknown; one with two nodes counts once."""
     assert [(one.day, one.text, one.keys, one.groups) for one in forecast.losses] == [
         ("2027-01-12", "Windows Server 2016 leaves support", ("A", "B"), (("Contoso", 1), ("Fabrikam", 1))),
         ("2027-10-12", "SQL Server 2017 leaves support", ("C",), (("Fabrikam", 1),)),
@@ -67,13 +67,13 @@ def test_every_form_of_a_forecast_names_the_loss(forecast):
     assert "2027-01-13" in over_time.render_forecast(forecast, "text", 100, full=True)
 
 
-def test_a_fall_without_an_ending_release_is_a_loss_too(forecast):
-    """The first sentence never says that nothing is lost while a level falls."""
+def test_a_level_drop_without_an_end_of_support_is_also_reported(forecast):
+    """The headline never claims that nothing is lost when a level drops."""
     assert "From 13 January 2027: a requirement of Microsoft" in over_time.render_forecast(forecast._replace(losses=()), "text", 100)
 
 
 def test_support_that_was_bought_ends_too(asked):
-    """Who bought an extension loses it on its last day; a fleet that gets no answers says so, and how to get them."""
+    """Extended support is reported with its last day. A fleet without answers says why, and how to get them."""
     bought = asked.mapping.with_name("bought.yaml")
     bought.write_text(MAPPING.replace("WSFC", "WSFC, workload.extended_support: ESU"), encoding="utf-8")
     found = judging.check_fleet(asked._replace(mapping=bought, different_max=3), None, lambda _: None, None)
@@ -84,8 +84,8 @@ def test_support_that_was_bought_ends_too(asked):
     assert "More than 3 clusters differ" in judging.render(found, "html", 100)
 
 
-def test_the_page_of_a_fleet_opens_with_how_it_stands_and_what_ends_next(asked):
-    """The headline counts, the next sentence names the next loss; what has ended stands in the table with its customers."""
+def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
+    """The table also lists expired releases with their customers."""
     found = judging.check_fleet(asked, None, lambda _: None, None)
     text = " ".join(judging.render(found, "text", 100).split())
 
@@ -97,8 +97,8 @@ def test_the_page_of_a_fleet_opens_with_how_it_stands_and_what_ends_next(asked):
     assert any(one.text.startswith("Support for SQL Server 2014 ended") for one in found.answers.matters)
 
 
-def test_nothing_ordinary_stands_in_where_rows_disagree(asked, tmp_path):
-    """A validation on which rows disagree, or say what nobody knows, is asked for; one that no row names is taken for passed."""
+def test_nothing_is_assumed_where_rows_disagree(asked, tmp_path):
+    """A conflicting or unrecognised validation result is asked for; a missing one is assumed to have passed."""
     rows = [("A", "a1", ""), ("A", "a2", ""), ("B", "b1", "passed"), ("B", "b2", "failed"), ("C", "c1", "ask Jim")]
     lines = "".join(f"{','.join(row)},X,Windows Server 2022,File Server\n" for row in rows)
     (tmp_path / "a.csv").write_text(f"cluster,server,valid,customer,os,app\n{lines}", encoding="utf-8")
@@ -110,7 +110,7 @@ def test_nothing_ordinary_stands_in_where_rows_disagree(asked, tmp_path):
 
 
 def test_each_deployment_has_a_row_with_its_answer(asked, tmp_path):
-    """The table of answers has every deployment once, with whose it is, and its statuses add up to those of the page."""
+    """The table of answers has each deployment once, with its owner, and its statuses add up to those in the report."""
     found = judging.check_fleet(asked, None, lambda _: None, None, answers=tmp_path / "answers.jsonl")
     rows = [json.loads(line) for line in (tmp_path / "answers.jsonl").read_text(encoding="utf-8").splitlines()]
 

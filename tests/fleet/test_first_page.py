@@ -28,7 +28,7 @@ ROWS = [
 
 
 def quietly(_) -> None:
-    """Say nothing of progress."""
+    """Ignore progress."""
 
 
 @pytest.fixture(scope="module")
@@ -78,7 +78,7 @@ def test_the_actions_are_the_work_of_the_plan(asked, checked):
 
 
 def test_planning_is_bounded_and_the_page_says_so(checked):
-    """Frequent machines get the plans, and none does where they are too few; the others stand under their fixes."""
+    """Common configurations get the plans, and none does if they cover too little; the others are counted under their fixes."""
     found, kinds = checked
     for plans_max, plans, unplanned in ((9, 4, 0), (2, 2, 2), (1, 0, 21)):
         calls = []
@@ -89,7 +89,7 @@ def test_planning_is_bounded_and_the_page_says_so(checked):
 
 
 def test_a_fix_with_a_remark_is_the_same_action(checked):
-    """Two findings with one way out add up."""
+    """Two findings with the same fix are counted together."""
     answer, alike = next(kind for kind in checked[1] if kind[0].findings)
     longer = answer._replace(findings=tuple(one._replace(fix=f"{one.fix} It takes a while.") for one in answer.findings))
     (action,) = actions_of([(longer, alike), (answer, alike)], DAY, lambda *_: None, 0).ranked

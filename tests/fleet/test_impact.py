@@ -49,8 +49,8 @@ def test_the_best_sets_are_those_of_trying_all(found):
 
 @settings(max_examples=30)
 @given(FOUND)
-def test_each_way_is_told_with_what_it_lifts_alone(found):
-    """Each set of changes that is a way of any stands there once, most lifted first."""
+def test_each_plan_is_listed_with_the_number_that_it_lifts(found):
+    """Each complete set of changes appears once, largest number first."""
     told = Lifting(found).alone()
 
     assert {frozenset(changes) for changes, _ in told} == {way for one in found for way in one.ways}
@@ -59,7 +59,7 @@ def test_each_way_is_told_with_what_it_lifts_alone(found):
 
 
 def test_beyond_few_changes_nothing_is_claimed(monkeypatch):
-    """Where sets are too many to try them all, no best set is told, and the order is the same."""
+    """With too many sets to try, no best set is reported, and the order is unchanged."""
     found = [Liftable(at + 1, 1, (frozenset([change]),)) for at, change in enumerate(CHANGES)]
     whole = Lifting(found).rounds()
     monkeypatch.setattr(impact, "TRIES_MAX", 10)

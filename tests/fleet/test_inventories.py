@@ -209,7 +209,7 @@ def test_a_table_of_postgresql_is_read_like_a_file(server, fleet):
 
 
 def test_a_table_of_postgresql_that_cannot_be_read_is_one_sentence_without_a_password(server, nobody):
-    """No table, no server, wrong password: one sentence with the place and never a password."""
+    """A missing table, an unreachable server and a wrong password each give the location, and never the password."""
     url = server.new_database()
     said = []
     for where in (f"{url}#cmdb", f"{url.replace('s3cret', 'wr0ng')}#cmdb", f"postgresql://u:s3cret@{nobody}/x#t", url):
@@ -231,8 +231,8 @@ def file_of(tmp_path: Path, name: str, content: bytes) -> str:
     return str(tmp_path / name)
 
 
-def test_broken_lines_of_csv_are_set_aside_with_their_line(tmp_path):
-    """Too few and too many columns, a stray quote, a character of no encoding: counted with line and reason; the rest is read."""
+def test_malformed_csv_lines_are_skipped_and_reported(tmp_path):
+    """Wrong column counts, stray quotes and invalid characters are reported with line and reason; the rest is read."""
     content = b'id,sw,sp\n1,mscs,1\n2,mscs\n3,mscs,1,1\n4,"ms"cs,1\n5,m\x81cs,1\n6,"no\nidea",2\n7,lifekeeper,2\n'
     rows, report = read(file_of(tmp_path, "a.csv", content), SIMPLE)
 
@@ -248,7 +248,7 @@ def test_broken_lines_of_csv_are_set_aside_with_their_line(tmp_path):
 
 
 def test_a_line_end_inside_quotes_is_part_of_the_cell(tmp_path):
-    """Notes of several lines do not break the rows around them, whichever line ends they have; blank lines are nothing."""
+    """Multi-line cells do not affect the neighbouring rows, with any line ending; empty lines are ignored."""
     for number, content in enumerate((b'id,sw,sp\n1,"a\r\nb",1\n\n2,mscs,1\n\n', b'\xef\xbb\xbfid,sw,sp\r\n1,"a\nb",1\r\n2,mscs,1')):
         rows, report = read(file_of(tmp_path, f"{number}.csv", content), SIMPLE)
         assert [row["key"] for row in rows] == ["1", "2"] and report.rows_set_aside == 0
@@ -262,8 +262,8 @@ def test_a_quote_that_never_ends_loses_no_row_silently(tmp_path):
     assert report.rows == 3 and [one.place.line for one in report.set_aside] == [3]
 
 
-def test_broken_lines_of_json_are_set_aside_with_their_line(tmp_path):
-    """A line that is not JSON, no object, or not UTF-8 is counted with its line; blank lines are nothing."""
+def test_malformed_json_lines_are_skipped_and_reported(tmp_path):
+    """Lines that are not JSON, not objects or not UTF-8 are reported with their number; empty lines are ignored."""
     lines = [
         b'{"id": 1, "sw": "mscs", "sp": 1.0}',
         b"",
@@ -278,8 +278,8 @@ def test_broken_lines_of_json_are_set_aside_with_their_line(tmp_path):
     assert sorted(one.place.line for one in report.set_aside) == [3, 4, 5] and report.rows == 5
 
 
-def test_a_list_that_is_no_list_is_set_aside(tmp_path):
-    """Where a list is wanted, a number or a list of numbers is no list of items, in JSON lines and in a text column."""
+def test_a_row_with_an_invalid_list_is_skipped(tmp_path):
+    """A number or a list of numbers is not a list of items, in JSON Lines or in a text column."""
     mapping = "mapping: m\nrows: deployment\nkey: id\ncolumns:\n  n: {each: nodes, columns: {h: nodes.name}}\n"
     rows, report = read(file_of(tmp_path, "a.jsonl", b'{"id": 1, "n": 3}\n{"id": 2, "n": [3]}\n{"id": 3, "n": [{"h": "a"}]}\n'), mapping)
     again, other = read(file_of(tmp_path, "a.csv", b'id,n\n1,3\n2,[3]\n3,"[{""h"": ""a""}]"\n4,[{\n5,\n'), mapping)
@@ -309,7 +309,7 @@ BAD_FILES = {
 
 
 @pytest.mark.parametrize("name", BAD_FILES)
-def test_a_file_that_cannot_be_read_is_one_sentence_with_its_place(tmp_path, name):
+def test_an_unreadable_file_gives_one_sentence_with_its_location(tmp_path, name):
     """An empty, damaged or misnamed file is an error that names it, in one sentence, and says what to do where that is known."""
     content, said = BAD_FILES[name]
     where = file_of(tmp_path, name, content)
@@ -332,7 +332,7 @@ def test_a_parquet_file_that_is_damaged_within_is_an_error(tmp_path):
 
 @pytest.mark.parametrize("kind", ["duckdb", "sqlite"])
 def test_a_database_that_cannot_be_read_is_one_sentence(tmp_path, kind):
-    """A file that is no database, no file, no table named, a table that is not there: one sentence each."""
+    """Covers an invalid file, a missing file, an unspecified table and a missing table."""
     where = file_of(tmp_path, f"a.{kind}", b"this is no database at all" * 100)
     with pytest.raises(InventoryError, match="cannot be read as"):
         open_inventory(f"{kind}:{where}#t")
@@ -346,8 +346,8 @@ def test_a_database_that_cannot_be_read_is_one_sentence(tmp_path, kind):
 
 
 @pytest.mark.parametrize("where", ["nothing.csv", "*.csv", ".", "a.docx"])
-def test_an_inventory_that_is_not_there_is_wrong_use(tmp_path, monkeypatch, where):
-    """No file, no match, a folder without inventories, an unknown kind: wrong use, with what can be named."""
+def test_a_missing_inventory_is_a_usage_error(tmp_path, monkeypatch, where):
+    """Covers a missing file, a glob without matches, a folder without inventories and an unsupported format."""
     monkeypatch.chdir(tmp_path)
     (tmp_path / "a.docx").write_bytes(b"x")
     with pytest.raises(UsageError):
@@ -386,7 +386,7 @@ def test_rows_that_share_a_key_are_one_deployment_whose_fact_is_unknown_where_th
     assert report.disagreements == (("cluster.service", 1),)
 
 
-def test_a_node_that_stands_twice_is_one_node(tmp_path):
+def test_a_duplicate_node_is_one_node(tmp_path):
     """Two rows of one host, by any spelling of its name, are one node; rows without a host are nodes of their own."""
     rows, report = read(file_of(tmp_path, "a.csv", b"id,host,sp\n1,N1,1\n1,n1.corp.example,2\n1,n2,2\n1,,3\n1,,3\n"), NODES)
 
@@ -409,7 +409,7 @@ def test_no_list_of_nodes_is_complete_while_a_row_is_lost(tmp_path):
     assert [row["nodes|complete"] for row in sound] == [True, True]
 
 
-def test_a_row_without_a_key_is_set_aside(tmp_path):
+def test_a_row_without_a_key_is_skipped(tmp_path):
     """A row that names no deployment is counted, not judged and not joined to another."""
     mapping = SIMPLE.replace("key: id", "key: [customer, id]")
     rows, report = read(file_of(tmp_path, "a.csv", b"customer,id,sw,sp\na/b,c,mscs,1\na,b/c,mscs,1\na,,mscs,1\n,c,mscs,1\n"), mapping)
@@ -419,7 +419,7 @@ def test_a_row_without_a_key_is_set_aside(tmp_path):
 
 
 def test_secrets_in_free_texts_stay_in_the_inventory(tmp_path):
-    """Passwords and mail addresses in a column of texts, or in a name that nobody knows, reach neither a row nor the report."""
+    """Passwords and email addresses in text columns or unrecognised values reach neither the rows nor the report."""
     mapping = "mapping: m\nrows: deployment\nkey: id\ncolumns: {name: cluster.name, sw: cluster.service}\n"
     rows, report = read(file_of(tmp_path, "a.csv", b"id,name,sw\n1,EX password=hunter2,ask ann@contoso.example\n"), mapping)
 

@@ -154,8 +154,8 @@ def test_a_million_rows_need_bounded_memory(tmp_path, kind):
     assert megabytes < 768
 
 
-def test_a_disk_without_room_is_one_sentence(tmp_path):
-    """Where neither memory nor disk is enough to sort, one sentence says so; no batch had been given, and no file is left."""
+def test_lack_of_disk_space_gives_one_sentence(tmp_path):
+    """If neither memory nor disk suffices for sorting, no batch is returned and no file is left."""
     inventory.write(tmp_path / "a.parquet", inventory.rows_of_nodes(200_000))
     room = tmp_path / "room"
     room.mkdir()

@@ -63,7 +63,7 @@ WRONG = {
 
 
 @pytest.mark.parametrize("text", WRONG)
-def test_what_is_wrong_with_a_mapping_is_said_with_its_place(text):
+def test_mapping_errors_are_reported_with_their_location(text):
     """Each mistake is one sentence with file, line and column, and a hint."""
     with pytest.raises(MappingError) as caught:
         read_mapping(text, "m.yaml")
@@ -94,7 +94,7 @@ def test_case_and_white_space_do_not_count_and_nothing_else_is_guessed(named, sp
 
 
 @given(st.sampled_from(list(FIELDS)), st.sampled_from(["", "  ", "none", "NULL", "n/a", "-", "?"]))
-def test_no_word_stands_for_absent_unless_the_mapping_says_so(name, word):
+def test_no_word_means_absent_unless_the_mapping_says_so(name, word):
     """Words that tools write for "no value" never make a fact absent, nor a number zero."""
     meaning = Column("c", (name,)).meaning(word)
 
@@ -172,8 +172,8 @@ def test_the_names_agree_with_what_readers_know():
         assert load_names()["domain-roles"].meaning(str(number)) == {"nodes.domain_role": role}
 
 
-def test_a_version_may_stand_in_a_column_of_its_own():
-    """`with` puts the text of another column behind a name, so that `Linux Red Hat` beside `8.10` is one release."""
+def test_a_version_may_be_in_a_separate_column():
+    """`with` appends another column to a name, so that `Linux Red Hat` and `8.10` form one release."""
     mapping = read_mapping(HEAD + "  os: {names: operating-systems, with: os_version}\n", "m.yaml")
 
     assert mapping.columns[-1].beside == "os_version"

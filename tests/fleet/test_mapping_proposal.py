@@ -118,7 +118,7 @@ def proposed(path: Path) -> str:
 
 @pytest.mark.parametrize("program", EXPORTS)
 def test_an_export_gives_its_clusters_without_an_edited_line(program, tmp_path):
-    """Key, machines and systems are found by the names of columns and by rows; what is open stands in the mapping."""
+    """The key, machines and systems are found from headers and rows; open questions appear in the mapping."""
     content, clusters, lines = EXPORTS[program]
     (tmp_path / "a.csv").write_text(content, encoding="windows-1252")
     text = proposed(tmp_path / "a.csv")
@@ -132,7 +132,7 @@ def test_an_export_gives_its_clusters_without_an_edited_line(program, tmp_path):
 
 
 def test_a_name_is_filled_in_as_people_say_it(tmp_path):
-    """What stands behind an unknown name is read as a person reads it; an empty one stays unknown, and is reported."""
+    """An unrecognised value can be mapped to an everyday product name; an empty entry stays unknown and is reported."""
     (tmp_path / "a.csv").write_text("cluster,server,os,application\nA,a1,RHEL 9.4,Intranet\nB,b1,RHEL 9.4,Kasse\n", encoding="utf-8")
     text = proposed(tmp_path / "a.csv").replace('"Intranet":', '"Intranet": PostgreSQL 16')
     made = read_mapping(text, "m.yaml")
@@ -163,7 +163,7 @@ def rows_by(mapping: str, content: str, folder: Path) -> list[dict]:
 
 
 def test_a_fact_of_the_whole_fleet_hides_no_doubt(tmp_path):
-    """It stands neither for a text that nobody knows nor for rows that disagree, and only a virtual machine gets the hypervisor."""
+    """It overrides neither unrecognised text nor conflicting rows, and only virtual machines get the hypervisor."""
     mapping = "rows: node\neverywhere: {cluster.service: WSFC, nodes.hypervisor: vSphere 8.0, nodes.os.extended_support: none}\n"
     mapping += "columns: {s: cluster.service, v: nodes.virtual, h: nodes.hypervisor}"
     rows = rows_by(mapping, "c,s,v,h\nA,,yes,\nB,ask Jim,no,\nC,VCS,yes,KVM\nC,Pacemaker,yes,ask Jim\n", tmp_path)
@@ -192,7 +192,7 @@ def test_a_fact_of_the_whole_fleet_is_put_only_where_it_can_be_true(tmp_path):
 
 @pytest.mark.parametrize(("complete", "nodes"), [("{count: n}", [(3, True), (1, False)]), ("true", [(1, False), (1, False)])])
 def test_a_column_about_all_nodes_gives_as_many_as_are_stated(complete, nodes, tmp_path):
-    """Without a number one node stands for them, and is never taken for all."""
+    """Without a count, one node represents them, and the list is never treated as complete."""
     mapping = f"rows: deployment\ncomplete: {{nodes: {complete}}}\ncolumns: {{os: {{names: operating-systems, item: all}}}}"
     rows = rows_by(mapping, "c,n,os\nA,3,RHEL 9\nB,,RHEL 8\n", tmp_path)
 

@@ -11,8 +11,8 @@ from supportable.fleet.rows import deployment_of_row, row_of
 
 
 @given(deployments())
-def test_a_row_that_stands_twice_says_what_it_says_once(deployment):
-    """A row merged with itself is the same deployment, and disagrees with nothing."""
+def test_merging_a_row_with_itself_changes_nothing(deployment):
+    """The result is the same deployment, without conflicts."""
     row = row_of(deployment)
     merged, disagreements = merge_rows([row, dict(row)])
     again, once = deployment_of_row(merged), deployment_of_row(row)

@@ -1,4 +1,4 @@
-"""Outputs of a fleet: the rows read back are the rows written, in every kind; and whatever happens, whole or not at all."""
+"""Fleet outputs: every destination returns the rows that were written, and is written completely or not at all."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ def tables(nul: bool) -> st.SearchStrategy[pyarrow.Table]:
 
 
 def named(kind: str, folder: Path, database: str = "") -> str:
-    """An output of a kind that is not there yet."""
+    """A destination of this kind that does not exist yet."""
     if kind == "postgresql":
         return f"{database}#out"
     return f"{kind}:{folder / 'out.db'}#out" if kind in DATABASES else str(folder / f"out.{kind}")
@@ -138,7 +138,7 @@ def output(request, tmp_path):
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "ndjson.gz", *DATABASES])
 def test_what_is_written_is_what_is_read(kind, request):
-    """Rows of any texts, NULLs and lists come back as written, as far as `docs/fleet-outputs.md` says that the kind can hold the difference."""
+    """Any text, NULL and list is read back as written, within the limits that `docs/fleet-outputs.md` states for the format."""
     server = request.getfixturevalue("server") if kind == "postgresql" else None
     database = server.new_database() if server else ""
 
@@ -288,7 +288,7 @@ for line in sys.stdin:
 
 @pytest.fixture(scope="module")
 def writing(tmp_path_factory):
-    """Write rows in another process, which may be killed: -> whether it was, what it said, and how long it took."""
+    """Write rows in another process, which may be killed. Return whether it was, its error output, and its duration."""
     many, few = (tmp_path_factory.mktemp("rows") / "rows.parquet" for _ in range(2))
     pyarrow.parquet.write_table(rows_of(30_000), many)
     pyarrow.parquet.write_table(rows_of(3_000), few)
@@ -328,7 +328,7 @@ def state(kind: str, place: str, server: Server | None) -> int | bytes | None:
 
 
 def holding(kind: str, place: str) -> None:
-    """Make a database with rows of somebody else."""
+    """Create a database that already contains other rows."""
     path = place.partition(":")[2].partition("#")[0]
     with closing(sqlite3.connect(path) if kind == "sqlite" else duckdb.connect(path)) as connection:
         connection.execute("CREATE TABLE theirs AS SELECT 'kept' AS word")
@@ -342,8 +342,8 @@ KILLED = [
 
 
 @pytest.mark.parametrize(("kind", "there"), KILLED, ids=[f"{kind}-{'there' if there else 'new'}" for kind, there in KILLED])
-def test_killed_at_any_moment_it_is_whole_or_not_there(kind, there, output, writing, request):
-    """`kill -9` at ten random moments: what was there before is as it was, or everything is written; nothing is in between."""
+def test_a_killed_writer_leaves_a_complete_output_or_none(kind, there, output, writing, request):
+    """After `kill -9` at ten random moments, the old data is unchanged or everything is written."""
     server = request.getfixturevalue("server") if kind == "postgresql" else None
     random, place = Random(kind), output(kind)
     before = None
@@ -397,8 +397,8 @@ def remove(kind: str, place: str, server: Server | None, there: bool) -> None:
 
 @pytest.mark.parametrize("there", [False, True], ids=["new", "there"])
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "duckdb", "sqlite"])
-def test_a_file_that_may_not_grow_is_told(kind, there, output, writing):
-    """At the limit of the system for a file: one sentence and a hint, what was there is as it was, and nothing lies about."""
+def test_the_file_size_limit_is_reported(kind, there, output, writing):
+    """There is one sentence and a hint, existing data is unchanged, and no temporary file remains."""
     place = output(kind)
     before = None
     if there and kind in DATABASES:
@@ -428,7 +428,7 @@ def small_disk(tmp_path) -> Iterator[Path]:
 
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "jsonl", "duckdb", "sqlite"])
-def test_a_full_disk_is_told(kind, small_disk, writing):
+def test_a_full_disk_is_reported(kind, small_disk, writing):
     """On a disk that is too small for the output: one sentence, and the disk is empty again."""
     _, said, _ = writing(named(kind, small_disk))
     assert "cannot be written: the disk is full\nhint: nothing was written; existing data is unchanged" in said
@@ -436,8 +436,8 @@ def test_a_full_disk_is_told(kind, small_disk, writing):
     assert list(small_disk.iterdir()) == []
 
 
-def test_a_full_folder_for_temporary_files_is_told(small_disk, writing, output):
-    """Rows for a database wait in the folder for temporary files: where it is full, a sentence names it, and there is no database."""
+def test_a_full_temporary_folder_is_reported(small_disk, writing, output):
+    """Rows for a database are buffered there; the error names the folder, and no database is created."""
     place = output("sqlite")
     _, said, _ = writing(place, room=str(small_disk))
     assert f"{small_disk}: cannot write the rows to the temporary folder (TMPDIR): the disk is full\nhint: " in said
@@ -445,8 +445,8 @@ def test_a_full_folder_for_temporary_files_is_told(small_disk, writing, output):
 
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "jsonl", "duckdb", "sqlite"])
-def test_a_place_that_cannot_be_written_is_told_at_once(kind, tmp_path):
-    """No folder, a folder of that name, a file for a folder, a loop of links: one sentence before any row is asked for."""
+def test_an_unwritable_destination_is_reported_before_reading(kind, tmp_path):
+    """Covers a missing folder, a folder in place of the file, a file in place of the folder, and a link loop."""
     (tmp_path / "file").write_text("")
     loop = tmp_path / "loop"
     loop.mkdir()
@@ -463,7 +463,7 @@ def test_a_place_that_cannot_be_written_is_told_at_once(kind, tmp_path):
 
 @contextmanager
 def as_somebody_without_rights() -> Iterator[None]:
-    """Root may write everything, so root's tests become `nobody` for a moment."""
+    """Temporarily switch from root, which may write everything, to the user `nobody`."""
     root = os.geteuid() == 0
     if root:
         os.seteuid(NOBODY)
@@ -475,8 +475,8 @@ def as_somebody_without_rights() -> Iterator[None]:
 
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "duckdb", "sqlite"])
-def test_what_may_not_be_written_is_told(kind):
-    """A folder, or a file in it, that the user may not write: one sentence, and the file is as it was."""
+def test_missing_write_permission_is_reported(kind):
+    """A read-only folder or file gives one sentence, and the file is unchanged."""
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         folder.chmod(0o555)
@@ -494,7 +494,7 @@ def test_what_may_not_be_written_is_told(kind):
 
 @pytest.mark.parametrize("kind", ["csv", "duckdb", "sqlite"])
 def test_a_link_stays_a_link(kind, tmp_path):
-    """What a link points to is written, whether it is there or not; the link, and the rights of a file that is replaced, stay."""
+    """The link's target is written, whether or not it exists. The link and the permissions of a replaced file are preserved."""
     real = tmp_path / "real"
     real.mkdir()
     where = named(kind, tmp_path)
@@ -511,7 +511,7 @@ def test_a_link_stays_a_link(kind, tmp_path):
 
 
 @pytest.mark.parametrize("kind", DATABASES)
-def test_a_table_that_is_there_is_nobodys_to_overwrite(kind, output, server):
+def test_an_existing_table_is_never_overwritten(kind, output, server):
     """A table with rows or other columns, or a view, is refused at once and stays; an empty one with the same columns is used."""
     place = output(kind)
     write(place, rows_of(5))
@@ -546,8 +546,8 @@ def run(kind: str, place: str, server: Server, statement: str) -> None:
 
 
 @pytest.mark.parametrize("kind", DATABASES)
-def test_a_table_that_came_meanwhile_is_not_touched(kind, output, server):
-    """A table, or a database, that somebody made while the rows were found is left as it is, and the sentence says so."""
+def test_a_table_created_meanwhile_is_not_touched(kind, output, server):
+    """A table or database that another program creates during the check is left unchanged, and reported."""
     place = output(kind)
     with pytest.raises(OutputError, match="already exists with different columns"), open_output(place, SCHEMA) as opened:
         opened.write(rows_of(3))
@@ -574,8 +574,8 @@ def test_rows_can_go_beside_those_that_are_read(kind, output, server):
     assert len(read(kind, place, server)) == 3
 
 
-def test_a_database_that_is_locked_is_told(output, monkeypatch):
-    """SQLite: a writer that does not end is waited for, then told; nothing is lost."""
+def test_a_locked_database_is_reported(output, monkeypatch):
+    """SQLite waits for the other writer and then reports the lock; nothing is lost."""
     monkeypatch.setattr("supportable.fleet.output.databases.BUSY_S", 0.2)
     place = output("sqlite")
     holding("sqlite", place)
@@ -587,8 +587,8 @@ def test_a_database_that_is_locked_is_told(output, monkeypatch):
     assert count("sqlite", place) == 1
 
 
-def test_what_is_no_database_is_told(output):
-    """A file that is something else is told in a sentence and stays as it is."""
+def test_a_file_that_is_not_a_database_is_reported(output):
+    """The error is one sentence, and the file is unchanged."""
     for kind in ("duckdb", "sqlite"):
         place = output(kind)
         path = folder_of(place) / "out.db"
@@ -618,8 +618,8 @@ def test_what_is_no_database_is_told(output):
         ("postgresql://{}/d#" + "t" * 64, "limited to 63 bytes"),
     ],
 )
-def test_what_names_no_output_is_wrong_use(where, part, tmp_path, monkeypatch, nobody):
-    """An ending that is not clear, a database without a table, a schema that cannot be there: one sentence with a hint, and no file."""
+def test_an_invalid_destination_is_a_usage_error(where, part, tmp_path, monkeypatch, nobody):
+    """An unknown extension, a missing table name and an impossible schema each give one sentence with a hint, and no file."""
     monkeypatch.chdir(tmp_path)
     with pytest.raises(UsageError, match=part) as told, open_output(where.format(nobody), SCHEMA):
         pytest.fail("was opened")
@@ -628,8 +628,8 @@ def test_what_names_no_output_is_wrong_use(where, part, tmp_path, monkeypatch, n
     assert list(tmp_path.iterdir()) == []
 
 
-def test_what_postgresql_cannot_hold_is_told(server):
-    """NUL in a text, a schema that is not there, a right that is missing, a wrong password: one sentence each, and no table."""
+def test_postgresql_errors_are_reported(server):
+    """NUL in a value, a missing schema, a missing privilege and a wrong password each give one sentence, and no table."""
     url = server.new_database()
     database = url.rpartition("/")[2]
     rows = pyarrow.Table.from_pylist([dict.fromkeys(SCHEMA.names) | {"key": "a\x00b"}], SCHEMA)
@@ -648,8 +648,8 @@ def test_what_postgresql_cannot_hold_is_told(server):
     assert server.execute("SELECT to_regclass('out')", database) == [(None,)]
 
 
-def test_a_server_that_goes_away_is_told(server):
-    """Sessions that are ended while rows are copied, or a server that is not there any more: one sentence, and no table."""
+def test_a_lost_server_is_reported(server):
+    """A session terminated during the copy, or a stopped server, gives one sentence and no table."""
     import threading
 
     url = server.new_database()

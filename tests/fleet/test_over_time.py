@@ -115,8 +115,8 @@ def test_a_comparison_adds_up(inventory, changed, two):
     assert any(change.shares.calendar for one in found.issuers for change in one.changes)
 
 
-def test_what_was_not_known_yet_is_owed_to_the_policy(inventory):
-    """Two dates of knowledge are two policies: all of the change is owed to them."""
+def test_a_later_publication_is_attributed_to_the_policy(inventory):
+    """Two values of `--known` are two policies, so the whole change is attributed to the policy."""
     found = diff_fleets(asked(inventory, "2009-01-01", "2003-01-01"), asked(inventory, "2009-01-01", KNOWN), [], [], quiet)
     changes = [change for one in found.issuers for change in one.changes]
     assert changes
@@ -142,7 +142,7 @@ def repository(tmp_path) -> Path:
 
 
 def test_two_revisions_of_a_pack_are_compared(inventory, repository, command):
-    """`--before FOLDER@REVISION --after FOLDER`: what falls is owed to the policy, with the clause that changed behind it."""
+    """With `--before FOLDER@REVISION --after FOLDER`, the drop is attributed to the policy and to the changed clause."""
     done = command(
         "fleet", "diff", inventory[0], "--mapping", inventory[1], "--as-of", "2009-01-01", "--format", "json",
         "--before", f"{repository}@first", "--after", repository,
@@ -171,7 +171,7 @@ def test_two_revisions_of_a_pack_are_compared(inventory, repository, command):
         (["forecast", "--until", "2031-01-01", "--document", "KB810986", "-o", "no/such/folder/x.html"], "cannot be written"),
     ],
 )
-def test_wrong_use_is_told_in_a_sentence(inventory, command, tmp_path, arguments, part):
+def test_usage_errors_give_one_sentence(inventory, command, tmp_path, arguments, part):
     """Each mistake is one sentence with a hint, and nothing is written."""
     done = command("fleet", arguments[0], inventory[0], "--mapping", inventory[1], *arguments[1:], cwd=tmp_path)
     assert done.returncode in (1, 2), done.stdout

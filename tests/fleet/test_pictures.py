@@ -1,4 +1,4 @@
-"""Pictures of fleets: what is drawn adds up, and every label stands where its number or day is."""
+"""Fleet charts: the segments add up, and every label is at the position of its number or date."""
 
 from __future__ import annotations
 

@@ -45,7 +45,7 @@ def planned(inventory, tmp_path_factory):
 
 
 def test_the_counts_add_up(planned):
-    """Standings add up to the inventory, the last round to what has a way; what is below the level is planned for; rows agree."""
+    """Statuses add up to the inventory, and the last round to all that have a plan. All below the level are planned; the rows agree."""
     found, rows = planned
 
     assert sum(found.standings.values()) == found.report.deployments == len(rows)
@@ -91,8 +91,8 @@ def test_each_form_has_the_numbers(planned):
     assert last["changes_so_far"] == sum(len(one["changes"]) for one in tree["order"]["rounds"])
 
 
-def test_what_nothing_meets_is_named(inventory):
-    """Where nothing that the clauses ask for may change, what is below the level has no way, and the clause in the way is told."""
+def test_blockers_are_reported(inventory):
+    """If no required change is allowed, deployments below the level have no plan, and the blocking clause is reported."""
     table, mapping = inventory
     fields = Requirements(prepare(shipped_packs(), ("KB810986",), DAY, DAY), Request().level, (), load_model(None).rules).fields
     asked = Asked(str(table), mapping, ("KB810986",), (), DAY, DAY)
@@ -104,8 +104,8 @@ def test_what_nothing_meets_is_named(inventory):
     assert "Blockers that no plan can fix" in render(found, "text", 80)
 
 
-def test_where_nobody_knows_what_runs_nothing_is_planned(inventory, tmp_path):
-    """Deployments of which nobody knows what runs are counted by themselves, and no change is told for them."""
+def test_nothing_is_planned_for_unknown_software(inventory, tmp_path):
+    """These deployments are counted separately, and no change is suggested for them."""
     table, mapping = inventory
     rows = list(csv.DictReader(io.StringIO(table.read_text())))
     with (tmp_path / "nodes.csv").open("w", newline="") as file:
@@ -219,7 +219,7 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
     assert (found.lasting, [one.key for one in found.blocked]) == (1, ["rac"])
 
 
-def test_what_is_left_out_is_counted(inventory, monkeypatch):
+def test_unplanned_configurations_are_counted(inventory, monkeypatch):
     """Where more configurations differ than get a plan, the report says for how many clusters none was made."""
     monkeypatch.setattr(fleet_plan, "CONFIGURATIONS_MAX", 1)
     found = plan_fleet(Asked(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)

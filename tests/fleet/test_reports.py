@@ -290,8 +290,8 @@ def test_text_names_the_largest_groups():
     assert "in 25 other groups:" in words
 
 
-def test_nothing_is_said_where_nothing_is():
-    """An inventory without a deployment, and a run without packs, read as what they are, in every form."""
+def test_empty_results_are_reported_as_such():
+    """An inventory without deployments and a run without packs are described correctly in every format."""
     for found in NO_ISSUER:
         assert "No policy pack was selected." in Page(made(found, 0)).text and "No policy pack was selected." in made(found, 1)
         assert json.loads(made(found, 2))["issuers"] == []
@@ -304,7 +304,7 @@ def test_nothing_is_said_where_nothing_is():
 
 
 def test_every_level_has_a_pattern_of_its_own(page):
-    """Levels, and what changes are owed to, differ in pattern and not in colour alone."""
+    """Levels and causes differ in pattern, not only in colour."""
     shapes = dict(re.findall(r'<pattern id="fill-([a-z-]+)".*?>(.*?)</pattern>', page))
     drawn = {name: re.sub(r'class="ground-(\w+)', r'class="\1', shape) for name, shape in shapes.items()}
     levels = ("full", "limited", "unsupported", "undecided", "silent", "not-there")
@@ -340,7 +340,7 @@ def test_a_calendar_reads_back_to_the_same_days(found):
 
 @settings(max_examples=25)
 @given(forecasts())
-def test_a_calendar_is_written_as_the_standard_asks(found):
+def test_a_calendar_conforms_to_the_standard(found):
     """Lines end in CRLF and have at most 75 octets (RFC 5545, 3.1); a calendar is never without a component (3.4, 3.6)."""
     text = ics.render_forecast(found)
 

@@ -86,7 +86,7 @@ SAVED = {
 
 @pytest.mark.parametrize("saved", SAVED)
 def test_a_file_says_the_same_however_it_was_saved(saved, clean, tmp_path):
-    """Encoding, line ends, delimiter, titles and nameless columns change nothing, and no row is set aside."""
+    """Encoding, line endings, delimiter, titles and unnamed columns change nothing, and no row is skipped."""
     (tmp_path / "a.csv").write_bytes(SAVED[saved])
     rows, report = read(tmp_path / "a.csv")
 
@@ -156,7 +156,7 @@ def test_a_workbook_is_read_like_its_csv(merged, clean, tmp_path):
 
 
 def test_a_sheet_can_be_named(clean, tmp_path):
-    """`FILE#SHEET` and `sheet:` in the mapping name a sheet; a wrong name is told with those that are there."""
+    """`FILE#SHEET` and `sheet:` select a sheet; a wrong name is reported with the available ones."""
     workbook(tmp_path / "a.xlsx")
     assert read(tmp_path / "a.xlsx", MAPPING + "sheet: Cluster\n")[0] == clean
     assert read(tmp_path / "a.xlsx#Cluster")[0] == clean
@@ -174,7 +174,7 @@ def test_rows_are_left_out_where_the_mapping_says_so(tmp_path):
     assert report.reasons == (("excluded by the mapping: `Status` is `RETIRED`", 1),)
 
 
-def test_a_header_that_stands_again_and_machines_without_a_cluster_are_no_loss(clean, tmp_path):
+def test_repeated_headers_and_machines_without_a_cluster_are_not_lost_nodes(clean, tmp_path):
     """Both are counted, and lists of nodes stay complete."""
     (tmp_path / "a.txt").write_text(text([HEADER, *ROWS[:2], HEADER, *ROWS[2:], ["X", "-", "web1", *EMPTY[3:]]], "\t"), encoding="utf-16")
     rows, report = read(tmp_path / "a.txt", MAPPING + "without_key: left-out\n")
@@ -183,8 +183,8 @@ def test_a_header_that_stands_again_and_machines_without_a_cluster_are_no_loss(c
 
 
 @pytest.mark.parametrize("name", ["a[1].csv", "a*.csv", "it's.csv"])
-def test_the_name_of_a_file_is_no_pattern(name, clean, tmp_path):
-    """A file that is there is read, and none beside it."""
+def test_a_file_name_is_not_a_glob(name, clean, tmp_path):
+    """An existing file is read, and no other that its name would match."""
     (tmp_path / name).write_text(text([HEADER, *ROWS]), encoding="utf-8")
     (tmp_path / "a1.csv").write_text(text([HEADER, ["X", "other", "o1", *EMPTY[3:]]]), encoding="utf-8")
 
@@ -215,8 +215,8 @@ def test_a_reading_that_was_interrupted_ends_in_silence(tmp_path):
     batches.close()
 
 
-def test_of_the_files_of_rvtools_the_machines_are_read(clean, tmp_path):
-    """The other tabs have other columns, and are named as passed over."""
+def test_only_the_machine_list_of_rvtools_is_read(clean, tmp_path):
+    """The other tabs have different columns, and are reported as ignored."""
     (tmp_path / "all").mkdir()
     (tmp_path / "all/RVTools_tabvInfo.csv").write_text(text([HEADER, *ROWS]), encoding="utf-8")
     (tmp_path / "all/RVTools_tabvHost.csv").write_text("Host;Cluster\nesx1;PROD\n", encoding="utf-8")

@@ -133,7 +133,7 @@ def test_keys_and_facts_of_small_exports(tmp_path):
 
 
 def test_the_rows_of_a_json_document_are_read(tmp_path):
-    """A wrapper around the rows is not taken for one row."""
+    """A wrapper around the rows is not mistaken for a single row."""
     servers = [{"name": name, "os": "RHEL 9", "company": {"display_value": "Contoso", "link": "x"}} for name in "ab"]
     for text in (json.dumps({"records": servers}), json.dumps({"result": servers}, indent=1), json.dumps(servers)):
         rows = read(written(tmp_path, text, "a.json"))[1]
@@ -181,7 +181,7 @@ def test_every_report_opens_with_it_where_no_release_was_read(tmp_path, command)
 
 
 def test_an_unknown_application_hides_no_failure_in_the_plan(tmp_path, command):
-    """A system past its end needs a change now, whatever runs on it."""
+    """A system past end of support needs a change now, whatever runs on it."""
     written(tmp_path, "name,os,application\ntime1,Windows Server 2008 R2,Kasse\n")
     columns = "{name: nodes.name, os: {names: operating-systems}, application: {names: products}}"
     written(tmp_path, f"mapping: m\nrows: node\nkey: name\ncolumns: {columns}\n", "m.yaml")

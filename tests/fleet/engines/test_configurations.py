@@ -1,4 +1,4 @@
-"""Configurations of a fleet: rows that nothing tells apart have one plan."""
+"""Configurations of a fleet: rows with the same relevant facts share one plan."""
 
 from __future__ import annotations
 

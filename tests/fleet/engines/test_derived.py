@@ -1,4 +1,4 @@
-"""What follows from facts is the same for a fleet, a column at a time, as for one deployment."""
+"""Deriving facts for a fleet, a column at a time, gives the same result as for one deployment."""
 
 from __future__ import annotations
 
@@ -57,8 +57,8 @@ def _said(row):
 
 
 @pytest.mark.parametrize("seed", [3, 14, 159])
-def test_columns_say_what_follows_for_each_deployment(seed):
-    """Each row with what follows is the row of its deployment with what follows, contradictions included."""
+def test_derived_columns_match_the_derived_facts_of_each_deployment(seed):
+    """Each derived row equals the row of its derived deployment, including contradictions."""
     fleet = _fleet(seed, 700)
     batch = pa.RecordBatch.from_pylist([row_of(one) for one in fleet], schema_of())
     expected = [_said(row_of(derive(deployment_of_row(row)))) for row in batch.to_pylist()]
@@ -69,8 +69,8 @@ def test_columns_say_what_follows_for_each_deployment(seed):
     assert found != [_said(row) for row in batch.to_pylist()]
 
 
-def test_what_columns_there_are_depends_on_columns_alone():
-    """Batches of one schema have one schema afterwards, whatever their rows say; texts may be dictionaries, lists may be NULL."""
+def test_the_derived_schema_depends_only_on_the_input_schema():
+    """This holds whatever the rows contain, including dictionary-encoded text and NULL lists."""
     schema = pa.schema(
         [
             ("key", pa.string()),

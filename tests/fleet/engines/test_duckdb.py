@@ -39,8 +39,8 @@ def test_every_source_gives_the_same(tmp_path):
         assert judge_table(source, SMALL).equals(expected)
 
 
-def test_memory_and_room_are_bounded(tmp_path):
-    """Results stream in batches under a small memory limit, and the folder for what does not fit is gone at the end."""
+def test_memory_and_disk_use_are_bounded(tmp_path):
+    """Results stream in batches under a small memory limit, and the spill folder is removed afterwards."""
     many = pa.concat_tables([TABLE] * 300).combine_chunks()
     rows = 0
 
@@ -71,7 +71,7 @@ def test_a_wrong_table_is_refused_in_a_sentence(table, told):
     assert told in str(raised.value)
 
 
-def test_a_file_that_is_no_parquet_is_named(tmp_path):
+def test_a_file_that_is_not_parquet_is_reported(tmp_path):
     """An unreadable file gives one sentence with the file, and leaves nothing behind."""
     file = tmp_path / "fleet.parquet"
     file.write_bytes(b"PAR1 no such thing")

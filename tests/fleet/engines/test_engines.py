@@ -99,7 +99,7 @@ def in_a_sentence(done: subprocess.CompletedProcess[str], part: str) -> bool:
 
 
 def test_the_command_gives_the_same_with_every_engine(inventory, expected, command, connect_address, tmp_path):
-    """Rows and JSON summaries of tables, DuckDB, Spark on this machine and Spark Connect are equal, and nothing else is written or said."""
+    """Tables, DuckDB, local Spark and Spark Connect give equal rows and JSON summaries, and no other output."""
     table, mapping = inventory
     ways = {
         "tables.parquet": ("tables",),
@@ -134,7 +134,7 @@ def test_the_command_gives_the_same_with_every_engine(inventory, expected, comma
 
 
 def test_spark_answers_as_the_embedded_engine_does(asked, spark):
-    """By all documents, what is the matter, what ends and how the clusters stand are the same on Spark."""
+    """With all documents, the problems, end-of-support dates and statuses are the same on Spark."""
     whole = asked._replace(documents=(), searches=0, alone=False)
     here = check_fleet(whole, None, lambda _: None, None)
     there = on_spark.check_fleet(whole, None, lambda _: None, None, on_spark.Cluster(session=spark))
@@ -236,7 +236,7 @@ def test_what_cannot_be_judged_is_one_sentence_and_leaves_nothing(name, part, br
 
 
 def test_a_job_that_fails_while_it_writes_leaves_nothing(spark, tmp_path):
-    """The folder beside is gone, and the output was never there."""
+    """The temporary folder is removed, and the output never appears."""
     from pyspark.sql import functions as f
 
     from supportable.fleet.engines.spark_fleet import write_rows
@@ -250,8 +250,8 @@ def test_a_job_that_fails_while_it_writes_leaves_nothing(spark, tmp_path):
     assert list(tmp_path.iterdir()) == []
 
 
-def test_an_output_that_is_there_is_kept(asked, spark, connect_address, inventory, tmp_path):
-    """Spark never writes into what is there: a file, a folder, an address, or over Spark Connect."""
+def test_an_existing_output_is_not_overwritten(asked, spark, connect_address, inventory, tmp_path):
+    """Spark never writes to an existing file, folder or URL, including over Spark Connect."""
     folder = tmp_path / "out.parquet"
     folder.mkdir()
     (folder / "mine.txt").write_text("mine")
@@ -282,8 +282,8 @@ def test_an_output_that_is_there_is_kept(asked, spark, connect_address, inventor
     ],
     ids=["engine", "master", "both", "java", "connect", "cluster", "wrong-master", "wrong-remote", "format", "folder"],
 )
-def test_a_spark_that_is_not_there_is_told_in_a_sentence(arguments, environment, part, inventory, nobody, command):
-    """No Java, nobody at the address, an engine that does not exist: a sentence and a hint within seconds, nothing of Java."""
+def test_an_unavailable_spark_is_reported_in_one_sentence(arguments, environment, part, inventory, nobody, command):
+    """Missing Java, a refused connection and an unknown engine each give an error and a hint, with no Java stack trace."""
     # A command that gets as far as a session would take that of the tests, and end it.
     start = run if environment or "-o" in arguments else partial(command, "fleet", "check")
     done = start(inventory[0], "--mapping", inventory[1], *(one.format(nobody) for one in arguments), **environment)
@@ -291,8 +291,8 @@ def test_a_spark_that_is_not_there_is_told_in_a_sentence(arguments, environment,
     assert in_a_sentence(done, part), done.stderr
 
 
-def test_a_server_that_says_nothing_is_given_up(monkeypatch):
-    """Something that takes the connection and never answers is no Spark, and is not waited for."""
+def test_a_silent_server_times_out(monkeypatch):
+    """A service that accepts the connection but never responds is not waited for."""
     import socket
 
     from supportable.fleet.engines import spark_session

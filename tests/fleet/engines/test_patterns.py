@@ -1,4 +1,4 @@
-"""What decides undecided rows, found pattern by pattern, is what a search for each row finds."""
+"""The deciding facts found per pattern are the same as those found by a search for each row."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ def _judged(pack, fleet):
 
 
 @for_samples(80, a_pack, a_fleet(12))
-def test_what_decides_a_row_alone_is_what_its_own_search_says(pack, fleet):
-    """Each field decides alone as many rows as there are deployments of which the search for that one says so."""
+def test_single_deciding_facts_match_the_search_for_each_row(pack, fleet):
+    """Each field decides as many rows by itself as the individual searches report."""
     compiled, judging, _ = _judged(pack, fleet)
     undecided = [one for one in fleet if (found := judge(one, [compiled])[0]).applies and not found.decided]
     expected: Counter[str] = Counter()
@@ -59,8 +59,8 @@ def test_rows_of_one_pattern_are_decided_by_the_same_facts(pack, fleet):
     assert set(found) <= set(numbers.tolist())
 
 
-def test_patterns_beyond_those_kept_are_counted(monkeypatch):
-    """Where more patterns come than are kept, the rows beyond them are counted, and said to be beyond."""
+def test_patterns_beyond_the_limit_are_counted(monkeypatch):
+    """Rows whose pattern is not stored are still counted, and marked as beyond the limit."""
     from supportable.fleet.engines import patterns
 
     monkeypatch.setattr(patterns, "PATTERNS_AT_MOST", 1)

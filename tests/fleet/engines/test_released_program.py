@@ -8,8 +8,8 @@ from pathlib import Path
 MADE = Path(__file__).parents[2] / "released" / "37ef321"
 
 
-def test_a_fleet_program_of_then_runs_unchanged(spark, monkeypatch):
-    """`Asked`, `Cluster` and `check_fleet`, each argument by name and by position, come to what they came to."""
+def test_a_released_fleet_program_runs_unchanged(spark, monkeypatch):
+    """`Asked`, `Cluster` and `check_fleet` give the released results, with arguments by name and by position."""
     monkeypatch.chdir(MADE)
     judged = runpy.run_path("fleet_program.py")["judged"]
 

@@ -133,8 +133,8 @@ def test_the_cases_of_the_specification_hold(on_engine):
     assert differences(pack, fleet, judged) == []
 
 
-def test_a_column_that_is_not_there_is_unknown(on_engine, fleet):
-    """Without a column nothing is known of its field: the same as a column of nothing but NULL."""
+def test_a_missing_column_is_unknown(on_engine, fleet):
+    """A missing column is equivalent to a column of NULLs."""
     pack = merged(sample_packs()[-12:])
     gone = ["workload.release", "workload.service_pack|absent", "cluster.service", "cluster.service|absent", "nodes|complete", "contracts"]
     table = table_of(fleet)

@@ -419,8 +419,8 @@ def test_a_column_of_the_wrong_kind_is_named(name, column):
         list(iterate(compile_tables(pack), [batch]))
 
 
-def test_compiled_tables_can_be_kept():
-    """Tables that were pickled and read again judge the same."""
+def test_compiled_tables_can_be_pickled():
+    """Unpickled tables give the same results."""
     pack = select(next(pack for pack in shipped_packs() if pack.id == "microsoft-exchange-clusters"))
     random = Random(5)
     batch = _batch([_random_deployment(random, number) for number in range(100)], SCHEMA)
