@@ -164,8 +164,8 @@ def zen_of(path: Path, pack: Pack, limit: int = 5000) -> Callable[[], float] | N
 
     def rate() -> float:
         started = time.perf_counter()
-        for one in given:
-            peer.call(one)
+        for sample in given:
+            peer.call(sample)
         return len(given) / (time.perf_counter() - started)
 
     return rate
@@ -254,33 +254,33 @@ def show(found: list[dict[str, Any]]) -> None:
     heads = ["policy", "rows", "hash scan s", "tables s", "x hash scan", "plain SQL s", "million rows/s", "compiled loop rows/s"]
     heads += ["zen rows/s", "x zen", "peak MB, scan", "peak MB, tables", "wrong rows", "checksums"]
     print("| " + " | ".join(heads) + " |\n|" + "---|" * len(heads))
-    for one in found:
-        zen = one["zen_rows_s"]
+    for measurement in found:
+        zen = measurement["zen_rows_s"]
         cells = [
-            one["policy"], f"{one['rows']:,}", f"{one['scan_s']:.2f}", f"{one['tables_s']:.2f}", f"{one['ratio']:.2f}",
-            f"{one['sql_s']:.2f}", f"{one['tables_rows_s'] / 1e6:.2f}", f"{one['loop_rows_s']:,.0f}",
-            f"{zen:,.0f}" if zen else "-", f"{one['tables_rows_s'] / zen:.0f}" if zen else "-",
-            *(f"{one[peak]:.0f}" if one[peak] else "-" for peak in ("peak_scan", "peak_tables")),
-            str(one["wrong"]), "equal" if one["sums_equal"] else "DIFFER",
+            measurement["policy"], f"{measurement['rows']:,}", f"{measurement['scan_s']:.2f}", f"{measurement['tables_s']:.2f}", f"{measurement['ratio']:.2f}",
+            f"{measurement['sql_s']:.2f}", f"{measurement['tables_rows_s'] / 1e6:.2f}", f"{measurement['loop_rows_s']:,.0f}",
+            f"{zen:,.0f}" if zen else "-", f"{measurement['tables_rows_s'] / zen:.0f}" if zen else "-",
+            *(f"{measurement[peak]:.0f}" if measurement[peak] else "-" for peak in ("peak_scan", "peak_tables")),
+            str(measurement["wrong"]), "equal" if measurement["sums_equal"] else "DIFFER",
         ]  # fmt: skip
         print("| " + " | ".join(cells) + " |")
     print("\n| goal | measured |\n|---|---|")
-    by = {(one["policy"], one["rows"]): one for one in found}
+    by = {(measurement["policy"], measurement["rows"]): measurement for measurement in found}
 
     def goal(text: str, value: float, met: bool) -> None:
         print(f"| {text} | {value:.2f}, {'met' if met else 'missed'} |")
 
-    for (name, rows), one in by.items():
+    for (name, rows), measurement in by.items():
         if name == "42" and rows >= 10**6:
-            goal(f"{rows:,} rows: at most 2.25 times the hash scan", one["ratio"], one["ratio"] <= 2.25)
-            goal(f"{rows:,} rows: at most 1.5 times (stretch)", one["ratio"], one["ratio"] <= 1.5)
-            faster = one["sql_s"] / one["tables_s"]
+            goal(f"{rows:,} rows: at most 2.25 times the hash scan", measurement["ratio"], measurement["ratio"] <= 2.25)
+            goal(f"{rows:,} rows: at most 1.5 times (stretch)", measurement["ratio"], measurement["ratio"] <= 1.5)
+            faster = measurement["sql_s"] / measurement["tables_s"]
             goal(f"{rows:,} rows: at least twice as fast as one plain DuckDB query", faster, faster >= 2)
-            if one["zen_rows_s"]:
-                faster = one["tables_rows_s"] / one["zen_rows_s"]
+            if measurement["zen_rows_s"]:
+                faster = measurement["tables_rows_s"] / measurement["zen_rows_s"]
                 goal(f"{rows:,} rows: at least 50 times the rows a second of zen-engine", faster, faster >= 50)
-            if rows >= 10**7 and one["peak_tables"]:
-                goal("peak memory at 10,000,000 rows at most 512 MB", one["peak_tables"], one["peak_tables"] <= 512)
+            if rows >= 10**7 and measurement["peak_tables"]:
+                goal("peak memory at 10,000,000 rows at most 512 MB", measurement["peak_tables"], measurement["peak_tables"] <= 512)
     few, many = by.get(("42", 10**6)), by.get(("210", 10**6))
     if few and many:
         more = many["tables_s"] / few["tables_s"]

@@ -103,11 +103,11 @@ def main() -> None:
                 )
             print(f"\n{rows} rows of nodes; load {os.getloadavg()[0]:.1f}")
             print(f"{'command':<42}{'cpu s':>9}{'wall s':>9}{'MB':>8}{'times one check':>18}")
-            one = None
+            baseline = None
             for what, arguments in commands(nodes, later, mapping, folder).items():
                 cpu, wall, memory = measured(arguments, options.times)
-                one = one or cpu
-                print(f"{what:<42}{cpu:>9.1f}{wall:>9.1f}{memory:>8.0f}{cpu / one:>18.2f}", flush=True)
+                baseline = baseline or cpu
+                print(f"{what:<42}{cpu:>9.1f}{wall:>9.1f}{memory:>8.0f}{cpu / baseline:>18.2f}", flush=True)
 
 
 if __name__ == "__main__":

@@ -21,10 +21,12 @@ COLUMNS = (
     "nodes.name", "nodes.domain", "nodes.os.release", "cluster.service", "workload.product", "workload.release", "nodes.virtual",
     "nodes.hypervisor", "cluster.validation",
 )  # fmt: skip
-MAPPING = "mapping: estate\nrows: node\nkey: cluster\nlabels: [customer]\ncolumns:\n" + "".join(f"  {one}: {one}\n" for one in COLUMNS)
-WINDOWS = [f"windows-server-{one},mscs" for one in ("2012-r2", "2016", "2019", "2022", "2025")]
-LINUX = [f"{one},pacemaker" for one in ("rhel-7", "rhel-8", "rhel-9", "sles-15")]
-PRODUCTS = [*(f"sql-server,sql-server-{one}" for one in (2014, 2016, 2017, 2019, 2022)), "exchange-server,2019", "other,", ","]
+MAPPING = "mapping: estate\nrows: node\nkey: cluster\nlabels: [customer]\ncolumns:\n" + "".join(
+    f"  {column}: {column}\n" for column in COLUMNS
+)
+WINDOWS = [f"windows-server-{release},mscs" for release in ("2012-r2", "2016", "2019", "2022", "2025")]
+LINUX = [f"{release},pacemaker" for release in ("rhel-7", "rhel-8", "rhel-9", "sles-15")]
+PRODUCTS = [*(f"sql-server,sql-server-{year}" for year in (2014, 2016, 2017, 2019, 2022)), "exchange-server,2019", "other,", ","]
 PLATFORMS = ("true,vmware", "true,hyper-v", "false,", "true,")
 
 
@@ -36,7 +38,7 @@ def save_estate(path: Path, rows: int) -> None:
         while done < rows:
             windows, customer, nodes = drawn.random() < 0.8, drawn.randrange(300), drawn.choice((2, 2, 2, 3, 4))
             lists = (WINDOWS, PRODUCTS, PLATFORMS, ("passed", "")) if windows else (LINUX, PRODUCTS[-2:], PLATFORMS, ("",))
-            facts = ",".join(drawn.choice(one) for one in lists)
+            facts = ",".join(drawn.choice(choices) for choices in lists)
             file.writelines(f"c{done},K{customer},n{done + at},k{customer}.example,{facts}\n" for at in range(nodes))
             done += nodes
 
@@ -67,7 +69,7 @@ def main() -> None:
                 print(f"{rows:>9} rows  {name:<20}{seconds[name, rows]:>7.1f} s{memory:>7.0f} MB", flush=True)
         few, many = options.rows
         print(
-            "each further row:", ", ".join(f"{one} {(seconds[one, many] - seconds[one, few]) / (many - few) * 1e6:.1f} µs" for one in ways)
+            "each further row:", ", ".join(f"{way} {(seconds[way, many] - seconds[way, few]) / (many - few) * 1e6:.1f} µs" for way in ways)
         )
 
 

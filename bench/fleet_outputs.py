@@ -44,9 +44,9 @@ def batches(rows: int, seed: int = 810986) -> list[Any]:
     for first in range(0, rows, BATCH_ROWS):
         size = min(BATCH_ROWS, rows - first)
 
-        def lists(texts: Any, each: int, size: int = size) -> Any:
-            ends = pyarrow.array(numpy.arange(0, size * each + 1, each), pyarrow.int32())
-            return pyarrow.ListArray.from_arrays(ends, texts.take(pyarrow.array(random.integers(0, len(texts), size * each))))
+        def lists(texts: Any, length: int, size: int = size) -> Any:
+            ends = pyarrow.array(numpy.arange(0, size * length + 1, length), pyarrow.int32())
+            return pyarrow.ListArray.from_arrays(ends, texts.take(pyarrow.array(random.integers(0, len(texts), size * length))))
 
         key = pyarrow.array([f"Contoso/CL-{number}" for number in range(first, first + size)])
         levels = [words.take(pyarrow.array(random.integers(0, 4, size))) for _ in range(3)]
@@ -103,7 +103,7 @@ def _seconds(work: Callable[[], None]) -> float:
 
 def main() -> None:
     """Print the table."""
-    sizes = [int(one) for one in sys.argv[1:]] or [10_000, 100_000, 1_000_000]
+    sizes = [int(argument) for argument in sys.argv[1:]] or [10_000, 100_000, 1_000_000]
     found = programs()
     server = Server(found, durable=True) if found else None
     try:

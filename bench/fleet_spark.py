@@ -93,8 +93,8 @@ def one_run(engine: str, cores: int, path: Path, policy: str, rounds: int) -> di
     states = times[-1][2]
     return {
         "start_s": start,
-        "summary_s": median(one[0] for one in times[1:]),
-        "all_s": median(one[1] for one in times[1:]),
+        "summary_s": median(time[0] for time in times[1:]),
+        "all_s": median(time[1] for time in times[1:]),
         "states": sorted((int(state), int(count)) for state, count in states.items() if count),
     }
 
@@ -137,12 +137,12 @@ def main() -> None:
                     line = [sys.executable, __file__, "--only", engine, str(cores), str(path), arguments.policy, str(arguments.rounds)]
                     done = subprocess.run(line, stdout=subprocess.PIPE, text=True, check=True)
                     found[engine] = json.loads(done.stdout.splitlines()[-1])
-                one, other = found["embedded"], found["spark"]
+                local, other = found["embedded"], found["spark"]
                 cells = [
-                    f"{rows:,}", str(cores), f"{os.getloadavg()[0]:.1f}", f"{one['summary_s']:.1f}", f"{one['all_s']:.1f}",
+                    f"{rows:,}", str(cores), f"{os.getloadavg()[0]:.1f}", f"{local['summary_s']:.1f}", f"{local['all_s']:.1f}",
                     f"{other['start_s']:.1f}", f"{other['summary_s']:.1f}", f"{other['all_s']:.1f}",
-                    f"{other['summary_s'] / one['summary_s']:.2f}", f"{other['all_s'] / one['all_s']:.2f}",
-                    "yes" if one["states"] == other["states"] else "NO",
+                    f"{other['summary_s'] / local['summary_s']:.2f}", f"{other['all_s'] / local['all_s']:.2f}",
+                    "yes" if local["states"] == other["states"] else "NO",
                 ]  # fmt: skip
                 print("| " + " | ".join(cells) + " |", flush=True)
 

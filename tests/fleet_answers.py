@@ -289,7 +289,7 @@ def checks(draw) -> FleetCheck:
     """Generated answers of `fleet check`."""
     ranked = st.lists(st.tuples(names, positive), max_size=30, unique_by=lambda entry: entry[0]).map(tuple)
     groups = st.lists(st.builds(Group, st.one_of(st.none(), names), some_levels), max_size=26).map(
-        lambda found: tuple(sorted(found, key=lambda one: -one.deployments))
+        lambda found: tuple(sorted(found, key=lambda group: -group.deployments))
     )
     issuers = st.builds(IssuerSummary, names, some_levels, ranked, ranked, ranked, positive, st.dictionaries(names, groups, max_size=3))
     says = draw(st.dictionaries(names, names))
@@ -310,7 +310,7 @@ def forecasts(draw) -> FleetForecast:
     for issuer in draw(st.lists(names, max_size=2)):
         ahead = draw(days_ahead)
         until = max(until, *ahead) if ahead else until
-        days = [_day(0), *(_day(one) for one in ahead)]
+        days = [_day(0), *(_day(offset) for offset in ahead)]
         steps = tuple((day, draw(some_levels)) for day in days)
         moves = st.lists(moves_of, min_size=1, max_size=3).map(tuple)
         turns = tuple(draw(st.builds(Turn, st.just(day), moves, reasons_of, reasons_of)) for day in days[1:])

@@ -47,8 +47,8 @@ def drawn(strategy, number: int) -> list:
         suppress_health_check=list(HealthCheck),
     )
     @given(strategy)
-    def draw(one):
-        found.append(one)
+    def draw(example):
+        found.append(example)
 
     draw()
     return found
@@ -56,7 +56,7 @@ def drawn(strategy, number: int) -> list:
 
 def numbered(deployments: Iterable[Deployment]) -> list[Deployment]:
     """The deployments, each with a key of its own."""
-    return [one._replace(name=f"d{number}") for number, one in enumerate(deployments)]
+    return [deployment._replace(name=f"d{number}") for number, deployment in enumerate(deployments)]
 
 
 def merged(packs: Iterable[Pack]) -> Pack:
@@ -64,10 +64,10 @@ def merged(packs: Iterable[Pack]) -> Pack:
     clauses: list[Clause] = []
     matrices: list[Matrix] = []
     for number, pack in enumerate(packs):
-        matrices += [one._replace(id=f"{one.id}-{number}") for one in pack.matrices]
-        for one in pack.clauses:
-            requires = None if one.requires is None else _renamed(one.requires, number)
-            clauses.append(one._replace(id=f"c{len(clauses)}", applies=_renamed(one.applies, number), requires=requires))
+        matrices += [matrix._replace(id=f"{matrix.id}-{number}") for matrix in pack.matrices]
+        for original in pack.clauses:
+            requires = None if original.requires is None else _renamed(original.requires, number)
+            clauses.append(original._replace(id=f"c{len(clauses)}", applies=_renamed(original.applies, number), requires=requires))
     return Pack("merged", "issuer", "sample", "1", TIERS, (DOCUMENT,), tuple(clauses), tuple(matrices))
 
 
@@ -97,7 +97,7 @@ def odd_fleet() -> list[Deployment]:
     lists = [(), (bare,), (bare, bare), (twin, twin), (twin, bare), (twin, item("n2", nodes__os__release=Absent())), tuple(builds)]
     odd = ["", "unknown", "x.y", "0", "0.0", "2.0.rc1", "2.0.1", "2.RC", "1" * 201, "1" * 199, "00015", "51000", "51", "٣.١"]
     lists += [tuple(item(f"n{n}", nodes__workload_build=Known(v)) for n, v in enumerate(pair)) for pair in (odd[:2], odd[3:5], odd[5:8])]
-    found = [deployment_of("", {}, {"nodes": Listing(one, whole)}) for one, whole in product(lists, (True, False))]
+    found = [deployment_of("", {}, {"nodes": Listing(items, whole)}) for items, whole in product(lists, (True, False))]
     found += [deployment_of("", {"workload.build": Known(value)}) for value in odd]
     found += [deployment_of("", {}, {"contracts": Listing((), whole)}) for whole in (True, False)]
     return [*found, deployment_of("", {}), deployment_of("", {"cluster.name": Known("it's; --"), "cluster.service": Absent()})]
@@ -157,17 +157,17 @@ def every_construct() -> Pack:
     conditions += [Count(listing, operator, bound) for listing in ("nodes", "contracts") for operator in OPERATORS for bound in (0, 2)]
     service, edition = Is("cluster.service", ("mscs",)), Is("nodes.os.edition", ("enterprise",))
     nested = [All((service, edition)), Any((service, Not(edition))), Not(All((edition, Any((service, edition))))), All(()), Any(())]
-    conditions += [made for one in nested for made in _below("nodes")(one)]
+    conditions += [made for condition in nested for made in _below("nodes")(condition)]
     conditions += [Every("nodes", edition, if_empty) for if_empty in Truth]
     conditions += [All((Every("nodes", edition), Not(Some("contracts", Present("contracts.until")))))]
     conditions += [Any((Not(Every("nodes", service)), Count("nodes", "above", 1), Same("nodes.os.release")))]
     matrices = tuple(_matrices())
-    conditions += [InMatrix(one.id) for one in matrices if one.columns[0].startswith("workload") and len(one.columns) == 2]
-    conditions += [made for one in matrices for made in _below("nodes")(InMatrix(one.id))]
+    conditions += [InMatrix(matrix.id) for matrix in matrices if matrix.columns[0].startswith("workload") and len(matrix.columns) == 2]
+    conditions += [made for matrix in matrices for made in _below("nodes")(InMatrix(matrix.id))]
     kinds = ["requirement", "recommendation", "statement"]
     clauses = tuple(
-        clause(number, kinds[number % 7 % 3], one, conditions[(number * 7 + 3) % len(conditions)], ["middle", "other", "worst"][number % 3])
-        for number, one in enumerate(conditions)
+        clause(number, kinds[number % 7 % 3], condition, conditions[(number * 7 + 3) % len(conditions)], ["middle", "other", "worst"][number % 3])
+        for number, condition in enumerate(conditions)
     )
     return Pack("constructs", "issuer", "sample", "1", TIERS, (DOCUMENT,), clauses, matrices)
 

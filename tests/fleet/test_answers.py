@@ -25,7 +25,9 @@ def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
 
     assert found is not None and set(found.statuses) == set(STATUSES) and sum(found.statuses.values()) == 2
     assert found.statuses["not-supported"] == 2
-    assert any(one.keys == ("B", "C") and "SQL Server 2025" in one.text and "Windows Server 2016" in one.text for one in found.matters)
+    assert any(
+        matter.keys == ("B", "C") and "SQL Server 2025" in matter.text and "Windows Server 2016" in matter.text for matter in found.matters
+    )
 
 
 def test_a_fleet_in_which_too_many_differ_has_no_answers():
@@ -44,7 +46,7 @@ def test_names_do_not_affect_answers(monkeypatch):
     from supportable.fleet.engines import answers
 
     def row(key, customer, systems):
-        nodes = [{"name": f"{key}{at}", "nodes.os.release": one} for at, one in enumerate(systems)]
+        nodes = [{"name": f"{key}{at}", "nodes.os.release": system} for at, system in enumerate(systems)]
         return {"key": key, "customer|label": customer, "cluster.name": key, "nodes": nodes}
 
     rows = [row("a", "X", ["rhel-8", "rhel-9"]), row("b", "Y", ["rhel-9", "rhel-8"]), row("c", "Y", ["rhel-9", "rhel-9"])]
@@ -66,8 +68,8 @@ def test_rows_are_grouped_only_if_their_answers_must_be_equal():
     """The name of a shared domain is irrelevant; differing domains, a swapped fact and an extra node are not."""
     from supportable.fleet.engines.marks import Marking
 
-    def nodes(*each):
-        return {"nodes": [dict(zip(("nodes.domain", "nodes.os.release", "nodes.virtual"), one, strict=True)) for one in each]}
+    def nodes(*rows):
+        return {"nodes": [dict(zip(("nodes.domain", "nodes.os.release", "nodes.virtual"), row, strict=True)) for row in rows]}
 
     rows = [
         nodes(("a", "rhel-8", True), ("a", "rhel-9", False)),
@@ -81,7 +83,7 @@ def test_rows_are_grouped_only_if_their_answers_must_be_equal():
     marking, batch = Marking(shipped_packs()), pyarrow.RecordBatch.from_pylist(rows)
     marks = marking.marks(batch).tolist()
 
-    assert [marks.index(one) for one in marks] == [0, 0, 2, 3, 4, 5, 6]
+    assert [marks.index(mark) for mark in marks] == [0, 0, 2, 3, 4, 5, 6]
     assert marking.marks(batch.slice(3)).tolist() == marks[3:]
 
 
@@ -108,7 +110,7 @@ def test_a_comparison_gives_the_reason_for_each_change():
     asked = Answer("open", "", questions=(Asked("Which system?", (), ""),))
     after = {"worse": ended, "better": fine, "open": asked, "same": ended, "more": Answer("limited", "", findings=two), "new": ended}
 
-    assert [(one.kind, one.why, one.keys) for one in compared(before, after)] == [
+    assert [(change.kind, change.why, change.keys) for change in compared(before, after)] == [
         ("worse", "A ended.", ("worse",)),
         ("worse", "B fails.", ("more",)),
         ("open", "Which system?", ("open",)),

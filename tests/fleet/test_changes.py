@@ -28,7 +28,7 @@ def test_shares_are_the_mean_over_all_orders(states):
     for order in permutations(range(3)):
         mix = (0, 0, 0)
         for factor in order:
-            after = tuple(1 if at == factor else one for at, one in enumerate(mix))
+            after = tuple(1 if at == factor else side for at, side in enumerate(mix))
             expected[factor] += Fraction((states[after] == states[1, 1, 1]) - (states[mix] == states[1, 1, 1]), 6)
             mix = after
     changed = states[0, 0, 0] != states[1, 1, 1]
@@ -38,7 +38,7 @@ def test_shares_are_the_mean_over_all_orders(states):
 @given(STATES, st.integers(0, 2))
 def test_an_irrelevant_factor_has_no_share(states, factor):
     """A factor that never changes the state gets a share of zero."""
-    same = {mix: states[tuple(0 if at == factor else one for at, one in enumerate(mix))] for mix in MIXES}
+    same = {mix: states[tuple(0 if at == factor else side for at, side in enumerate(mix))] for mix in MIXES}
     assert shares(same)[factor] == 0
 
 

@@ -44,7 +44,7 @@ def test_every_deployment_is_judged_as_by_the_reference(inventory, documents, tm
     found = check_fleet(asked, tmp_path / "out.jsonl", lambda _: None, None)
     rows = {(row[KEY], row["issuer"]): row for row in map(json.loads, (tmp_path / "out.jsonl").read_text().splitlines())}
     compiled = prepare(shipped_packs(), documents, "2026-11-25", "2026-11-25")
-    requiring = [one.pack.issuer for one in compiled if any(clause.kind == "requirement" for clause in one.pack.clauses)]
+    requiring = [prepared.pack.issuer for prepared in compiled if any(clause.kind == "requirement" for clause in prepared.pack.clauses)]
     counted: dict[str, Counter[str]] = {issuer: Counter() for issuer in requiring}
     searched, searches = 0, Searches()
 
@@ -53,12 +53,14 @@ def test_every_deployment_is_judged_as_by_the_reference(inventory, documents, tm
 
     assert len(plain) == 300
     assert len(rows) == 300 * len(counted)
-    for deployment, verdict in ((one, verdict) for one in map(derive, map(deployment_of_row, plain)) for verdict in judge(one, compiled)):
+    for deployment, verdict in (
+        (facts, verdict) for facts in map(derive, map(deployment_of_row, plain)) for verdict in judge(facts, compiled)
+    ):
         if verdict.issuer not in counted:
             assert not verdict.applies
             continue
         row = rows[deployment.name, verdict.issuer]
-        unknown = [name for one in compiled if one.pack.issuer == verdict.issuer for name in _unknown(one.pack, deployment)]
+        unknown = [name for prepared in compiled if prepared.pack.issuer == verdict.issuer for name in _unknown(prepared.pack, deployment)]
         assert row["level"] == (verdict.level.word if verdict.level is not None else None)
         assert (row["worst"], row["best"]) == tuple(level.word if level is not None else None for level in (verdict.worst, verdict.best))
         failed = [finding.clause.id for finding in verdict.findings if finding.clause.kind == "requirement" and finding.outcome == "false"]
@@ -70,13 +72,13 @@ def test_every_deployment_is_judged_as_by_the_reference(inventory, documents, tm
             searched += not verdict.decided
         counted[verdict.issuer]["silent" if not verdict.applies else verdict.level.word if verdict.level is not None else "undecided"] += 1
     assert searched >= 8
-    assert {one.issuer: {level: count for level, count in one.levels.items() if count} for one in found.issuers} == counted
+    assert {issuer.issuer: {level: count for level, count in issuer.levels.items() if count} for issuer in found.issuers} == counted
 
 
 def _unknown(pack, deployment) -> list[str]:
     """The requirements that the reference leaves unknown; it is asked for what they require only where they may apply."""
-    matrices = {one.id: one for one in pack.matrices}
-    requirements = [one for one in pack.clauses if one.kind == "requirement"]
+    matrices = {matrix.id: matrix for matrix in pack.matrices}
+    requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     remembered = {}
 
     def is_false(condition) -> bool:
@@ -112,7 +114,7 @@ def test_the_summary_lists_unrecognised_values(inventory, command):
     said = json.loads(done.stdout)
 
     assert sum(said["issuers"][0]["levels"].values()) == said["deployments"] == 300
-    assert [one["text"] for one in said["unknown_names"]] == ["Xchange"]
+    assert [name["text"] for name in said["unknown_names"]] == ["Xchange"]
     assert said["issuers"][0]["decides_alone"][0]["deployments"] > 0
     assert said["issuers"][0]["undecided_searched"] == said["issuers"][0]["levels"]["undecided"]
 

@@ -45,7 +45,7 @@ def asked(tmp_path) -> judging.Asked:
 
 
 def statuses(asked: judging.Asked) -> dict[str, str]:
-    return {one.key: one.status for one in judging.check_fleet(asked, None, lambda _: None, None).answers.each}
+    return {answered.key: answered.status for answered in judging.check_fleet(asked, None, lambda _: None, None).answers.each}
 
 
 def test_stated_absences_and_doubts_are_not_replaced_by_assumptions(asked, tmp_path):

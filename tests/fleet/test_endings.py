@@ -47,7 +47,7 @@ def forecast(asked):
 
 def test_a_release_ends_for_each_cluster_that_has_it(forecast):
     """This includes clusters that are already unsupported or mostly unknown; one with two nodes counts once."""
-    assert [(one.day, one.text, one.keys, one.groups) for one in forecast.losses] == [
+    assert [(loss.day, loss.text, loss.keys, loss.groups) for loss in forecast.losses] == [
         ("2027-01-12", "Windows Server 2016 leaves support", ("A", "B"), (("Contoso", 1), ("Fabrikam", 1))),
         ("2027-10-12", "SQL Server 2017 leaves support", ("C",), (("Fabrikam", 1),)),
     ]
@@ -79,7 +79,7 @@ def test_support_that_was_bought_ends_too(asked):
     found = judging.check_fleet(asked._replace(mapping=bought, different_max=3), None, lambda _: None, None)
 
     assert ("2027-07", "SQL Server 2014 leaves Extended Security Updates", ("B",)) in [
-        (one.day[:7], one.text, one.keys) for one in found.losses
+        (loss.day[:7], loss.text, loss.keys) for loss in found.losses
     ]
     assert "More than 3 clusters differ" in judging.render(found, "html", 100)
 
@@ -92,9 +92,9 @@ def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
     assert found.answers is not None and sum(found.answers.statuses.values()) == 4
     assert "1 of 4 clusters is not supported, 1 is past end of support unless extended support was bought." in text
     assert "Next: Windows Server 2016 leaves support on 12 January 2027" in text
-    ended = {one.text: one.groups for one in found.ended}
+    ended = {problem.text: problem.groups for problem in found.ended}
     assert ended["Support for Windows Server 2012 R2 ended on 10 October 2023."] == (("Fabrikam", 1),)
-    assert any(one.text.startswith("Support for SQL Server 2014 ended") for one in found.answers.matters)
+    assert any(matter.text.startswith("Support for SQL Server 2014 ended") for matter in found.answers.matters)
 
 
 def test_nothing_is_assumed_where_rows_disagree(asked, tmp_path):
@@ -105,7 +105,7 @@ def test_nothing_is_assumed_where_rows_disagree(asked, tmp_path):
     (tmp_path / "m.yaml").write_text(f"{MAPPING}  valid: cluster.validation\n", encoding="utf-8")
     found = judging.check_fleet(asked._replace(inventory=str(tmp_path / "a.csv"), mapping=tmp_path / "m.yaml"), None, lambda _: None, None)
 
-    assert {one.key: one.status for one in found.answers.each} == {"A": "supported", "B": "open", "C": "open"}
+    assert {answered.key: answered.status for answered in found.answers.each} == {"A": "supported", "B": "open", "C": "open"}
     assert "1 cell not recognised, such as `ask Jim`" in judging.render(found, "text", 100).partition("\n\n")[0]
 
 
@@ -116,11 +116,11 @@ def test_each_deployment_has_a_row_with_its_answer(asked, tmp_path):
 
     assert [(row["key"], row["whose"]) for row in rows] == [("A", "Contoso"), ("B", "Fabrikam"), ("C", "Fabrikam"), ("D", "Fabrikam")]
     assert found.answers is not None
-    assert {one: count for one, count in found.answers.statuses.items() if count} == Counter(row["status"] for row in rows)
+    assert {status: count for status, count in found.answers.statuses.items() if count} == Counter(row["status"] for row in rows)
     assert sorted(found.answers.each) == [
         (row["key"], row["whose"], row["status"], row["headline"], tuple(row["conditions"])) for row in rows
     ]
     alone = judging.explain_key(asked, "A", None).answer
-    assert (rows[0]["headline"], set(rows[0]["assumed"])) == (alone.headline, {one.text for one in alone.assumed})
+    assert (rows[0]["headline"], set(rows[0]["assumed"])) == (alone.headline, {assumption.text for assumption in alone.assumed})
     assert rows[0]["assumed"] and dict(found.answers.assumed) == dict.fromkeys(rows[0]["assumed"], 1)
     assert rows[0]["until"] == "2027-01-12" and rows[0]["ends"] == "Windows Server 2016 leaves support"

@@ -63,18 +63,18 @@ def test_every_count_of_the_page_adds_up(checked):
 
     for rows in ([summary.whole_row(found.answers)], owners, summary.cut(owners, summary.OWNERS_DRAWN)):
         assert sum(row.whole for row in rows) == len(ROWS)
-    assert [one.deployments for one in found.answers.worst] == [16, 3, 1, 1]
-    assert [one.deployments for one in found.actions.ranked] == [16, 4, 1]
-    assert [one.text for one in found.answers.matters if "RHEL 6" in one.text] == ["All support for RHEL 6 ended on 30 June 2024."]
+    assert [problem.deployments for problem in found.answers.worst] == [16, 3, 1, 1]
+    assert [action.deployments for action in found.actions.ranked] == [16, 4, 1]
+    assert [matter.text for matter in found.answers.matters if "RHEL 6" in matter.text] == ["All support for RHEL 6 ended on 30 June 2024."]
     assert "also" not in json.loads(judging.render(found, "json", 80))["answers"]["matters"][0]
 
 
 def test_the_actions_are_the_work_of_the_plan(asked, checked):
     """The same steps, for as many machines, in as many hours."""
     jobs = plan.plan_fleet(asked, Request(), None, quietly, None).jobs
-    planned = {(one.steps, one.deployments, one.hours) for one in checked[0].actions.ranked if one.hours is not None}
+    planned = {(action.steps, action.deployments, action.hours) for action in checked[0].actions.ranked if action.hours is not None}
 
-    assert planned and planned == {(one.steps, one.deployments, one.hours) for one in jobs if one.by is None}
+    assert planned and planned == {(job.steps, job.deployments, job.hours) for job in jobs if job.by is None}
 
 
 def test_planning_is_bounded_and_the_page_says_so(checked):
@@ -84,14 +84,14 @@ def test_planning_is_bounded_and_the_page_says_so(checked):
         calls = []
         actions = actions_of(kinds, "2027-12-26", lambda at, _, calls=calls: calls.append(at) or Work(("Do",), None, "Why.", 8), plans_max)
 
-        assert (len(calls), actions.unplanned, sum(one.deployments for one in actions.ranked)) == (plans, unplanned, 21)
+        assert (len(calls), actions.unplanned, sum(action.deployments for action in actions.ranked)) == (plans, unplanned, 21)
         assert ("no plan or estimate was made" in parts_of(found._replace(actions=actions))[0]) == bool(unplanned)
 
 
 def test_a_fix_with_a_remark_is_the_same_action(checked):
     """Two findings with the same fix are counted together."""
     answer, alike = next(kind for kind in checked[1] if kind[0].findings)
-    longer = answer._replace(findings=tuple(one._replace(fix=f"{one.fix} It takes a while.") for one in answer.findings))
+    longer = answer._replace(findings=tuple(finding._replace(fix=f"{finding.fix} It takes a while.") for finding in answer.findings))
     (action,) = actions_of([(longer, alike), (answer, alike)], DAY, lambda *_: None, 0).ranked
 
     assert (action.steps, action.deployments) == ((answer.findings[0].fix,), 2 * alike.labels.total())
@@ -128,7 +128,7 @@ def test_one_owner_is_no_split(checked):
 def test_a_forecast_gives_findings_and_no_clause(asked):
     """Whether or not a release ends in its time."""
     coming = over_time.forecast_fleet(asked, "2029-12-31", quietly, None)
-    for one in (coming, coming._replace(losses=())):
+    for variant in (coming, coming._replace(losses=())):
         for form in ("text", "html", "ics"):
-            told = over_time.render_forecast(one, form, 200).partition("<details")[0].replace("\r\n ", "")
+            told = over_time.render_forecast(variant, form, 200).partition("<details")[0].replace("\r\n ", "")
             assert "All support for RHEL 7 ended on 31 May 2029" in told and "endoflife-rhel" not in told

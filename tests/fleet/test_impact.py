@@ -17,7 +17,7 @@ FOUND = st.lists(st.builds(Liftable, st.integers(1, 9), st.integers(1, 30), WAYS
 
 def lifted(found: list[Liftable], done: set[Change]) -> int:
     """How many deployments have a way of which every change is done."""
-    return sum(one.deployments for one in found if any(done.issuperset(way) for way in one.ways))
+    return sum(liftable.deployments for liftable in found if any(done.issuperset(way) for way in liftable.ways))
 
 
 @settings(max_examples=60)
@@ -25,26 +25,26 @@ def lifted(found: list[Liftable], done: set[Change]) -> int:
 def test_the_order_counts_what_it_lifts(found):
     """After each round as many are lifted as have a way among the changes so far, at their own cost; at the end all that have a way."""
     done, points = set[Change](), 0
-    for one in Lifting(found).rounds():
-        done.update(one.changes)
-        points += one.points
-        assert (one.in_all, one.steps) == (lifted(found, done), len(done))
-        assert one.lifts > 0
+    for step in Lifting(found).rounds():
+        done.update(step.changes)
+        points += step.points
+        assert (step.in_all, step.steps) == (lifted(found, done), len(done))
+        assert step.lifts > 0
 
-    ways = [one for one in found if one.ways]
-    assert lifted(found, done) == sum(one.deployments for one in ways)
-    assert points == sum(one.deployments * one.cost for one in ways)
+    ways = [liftable for liftable in found if liftable.ways]
+    assert lifted(found, done) == sum(way.deployments for way in ways)
+    assert points == sum(way.deployments * way.cost for way in ways)
 
 
 @settings(max_examples=40)
 @given(FOUND)
 def test_the_best_sets_are_those_of_trying_all(found):
     """What the best set of so many changes lifts is the most that any set of so many does, and the set that is named lifts it."""
-    for one in Lifting(found).rounds():
-        tried = [lifted(found, set(some)) for size in range(one.steps + 1) for some in combinations(CHANGES, size)]
+    for step in Lifting(found).rounds():
+        tried = [lifted(found, set(some)) for size in range(step.steps + 1) for some in combinations(CHANGES, size)]
 
-        assert one.most == max(tried) == lifted(found, set(one.best))
-        assert len(one.best) <= one.steps
+        assert step.most == max(tried) == lifted(found, set(step.best))
+        assert len(step.best) <= step.steps
 
 
 @settings(max_examples=30)
@@ -53,7 +53,7 @@ def test_each_plan_is_listed_with_the_number_that_it_lifts(found):
     """Each complete set of changes appears once, largest number first."""
     told = Lifting(found).alone()
 
-    assert {frozenset(changes) for changes, _ in told} == {way for one in found for way in one.ways}
+    assert {frozenset(changes) for changes, _ in told} == {way for liftable in found for way in liftable.ways}
     assert all(count == lifted(found, set(changes)) for changes, count in told)
     assert [count for _, count in told] == sorted((count for _, count in told), reverse=True)
 
@@ -64,4 +64,4 @@ def test_beyond_few_changes_nothing_is_claimed(monkeypatch):
     whole = Lifting(found).rounds()
     monkeypatch.setattr(impact, "TRIES_MAX", 10)
 
-    assert Lifting(found).rounds() == tuple(one._replace(most=None, best=()) for one in whole)
+    assert Lifting(found).rounds() == tuple(step._replace(most=None, best=()) for step in whole)

@@ -49,7 +49,7 @@ def mapping_of(layout: str) -> str:
     """The mapping of a layout of columns: `nested`, `spread` or `nodes`."""
     lines = ["mapping: generated", f"rows: {'node' if layout == 'nodes' else 'deployment'}", "key: id"]
     listings = LISTINGS if layout == "nested" else ("nodes",)
-    lines.append("complete: {" + ", ".join(f"{one}: {{column: {one} complete}}" for one in listings) + "}")
+    lines.append("complete: {" + ", ".join(f"{listing}: {{column: {listing} complete}}" for listing in listings) + "}")
     lines.append("columns:")
     lines += [f"  {name}: {column_of(name)}" for name in fields_of(None)]
     if layout == "nested":
@@ -81,9 +81,9 @@ def rows_as(layout: str, fleet, messy: bool) -> list[dict[str, object]]:
         top = {"id": deployment.name} | {name: cell(name, deployment.fact(name), messy) for name in fields_of(None)}
         lists = {}
         for listing in LISTINGS:
-            one = deployment.listings.get(listing)
-            top[f"{listing} complete"] = None if one is None else str(one.complete).lower()
-            items = one.items if one is not None else ()
+            listed = deployment.listings.get(listing)
+            top[f"{listing} complete"] = None if listed is None else str(listed.complete).lower()
+            items = listed.items if listed is not None else ()
             own = [name for name in fields_of(listing) if name in FIELDS]
             lists[listing] = [{f"{listing}.name": item.name} | {n: cell(n, item.fact(n), messy) for n in own} for item in items]
         if layout == "nested":
@@ -168,7 +168,7 @@ def _meaning(name: str, value):
 def same(fleet, rows, layout) -> None:
     listings = LISTINGS if layout == "nested" else ("nodes",)
     found = {row["key"]: essence(deployment_of_row(row), listings) for row in rows}
-    assert found == {one.name: essence(deployment_of_row(row_of(one)), listings) for one in fleet}
+    assert found == {deployment.name: essence(deployment_of_row(row_of(deployment)), listings) for deployment in fleet}
     assert len(rows) == len(fleet)
 
 
@@ -219,7 +219,7 @@ def test_a_table_of_postgresql_that_cannot_be_read_is_one_sentence_without_a_pas
 
     assert "table `cmdb` not found" in said[0] and "cannot be reached" in said[1] and "cannot be reached" in said[2]
     assert "no table is specified for the postgresql database" in said[3]
-    assert not any(secret in one for one in said for secret in ("s3cret", "wr0ng", "p@ss", "p%40ss"))
+    assert not any(secret in message for message in said for secret in ("s3cret", "wr0ng", "p@ss", "p%40ss"))
 
 
 SIMPLE = "mapping: m\nrows: deployment\nkey: id\ncolumns:\n  sw: cluster.service\n  sp: workload.service_pack\n"
@@ -238,13 +238,13 @@ def test_malformed_csv_lines_are_skipped_and_reported(tmp_path):
 
     assert [row["key"] for row in rows] == ["1", "6", "7"]
     assert report.rows == 7 and report.rows_set_aside == 4
-    assert [(one.place.line, one.reason) for one in report.set_aside] == [
+    assert [(skipped.place.line, skipped.reason) for skipped in report.set_aside] == [
         (3, "too few columns"),
         (4, "too many columns"),
         (5, "a quote that is not closed at the end of the cell"),
         (6, "characters that are invalid in the file's encoding"),
     ]
-    assert [(one.text, one.rows) for one in report.unknown_names] == [("no idea", 1)]
+    assert [(name.text, name.rows) for name in report.unknown_names] == [("no idea", 1)]
 
 
 def test_a_line_end_inside_quotes_is_part_of_the_cell(tmp_path):
@@ -259,7 +259,7 @@ def test_a_quote_that_never_ends_loses_no_row_silently(tmp_path):
     rows, report = read(file_of(tmp_path, "a.csv", b'id,sw,sp\n1,mscs,1\n2,"mscs,1\n3,mscs,1\n'), SIMPLE)
 
     assert [row["key"] for row in rows] == ["1", "3"]
-    assert report.rows == 3 and [one.place.line for one in report.set_aside] == [3]
+    assert report.rows == 3 and [skipped.place.line for skipped in report.set_aside] == [3]
 
 
 def test_malformed_json_lines_are_skipped_and_reported(tmp_path):
@@ -275,7 +275,7 @@ def test_malformed_json_lines_are_skipped_and_reported(tmp_path):
     rows, report = read(file_of(tmp_path, "a.jsonl", b"\n".join(lines)), SIMPLE)
 
     assert [(row["key"], row["cluster.service"], row["workload.service_pack"]) for row in rows] == [("1", "mscs", 1), ("4", None, 2)]
-    assert sorted(one.place.line for one in report.set_aside) == [3, 4, 5] and report.rows == 5
+    assert sorted(skipped.place.line for skipped in report.set_aside) == [3, 4, 5] and report.rows == 5
 
 
 def test_a_row_with_an_invalid_list_is_skipped(tmp_path):
@@ -382,7 +382,7 @@ def test_rows_that_share_a_key_are_one_deployment_whose_fact_is_unknown_where_th
     rows, report = read(file_of(tmp_path, "a.csv", b"id,sw,sp\n1,mscs,1\n2,mscs,2\n1,lifekeeper,1\n 1 ,,\n"), SIMPLE)
 
     assert [(row["key"], row["cluster.service"], row["workload.service_pack"]) for row in rows] == [("2", "mscs", 2), ("1", None, 1)]
-    assert [(one.key, one.rows) for one in report.duplicate_keys] == [("1", 3)]
+    assert [(duplicate.key, duplicate.rows) for duplicate in report.duplicate_keys] == [("1", 3)]
     assert report.disagreements == (("cluster.service", 1),)
 
 
@@ -391,7 +391,7 @@ def test_a_duplicate_node_is_one_node(tmp_path):
     rows, report = read(file_of(tmp_path, "a.csv", b"id,host,sp\n1,N1,1\n1,n1.corp.example,2\n1,n2,2\n1,,3\n1,,3\n"), NODES)
 
     assert [(item["name"], item["nodes.os.service_pack"]) for item in rows[0]["nodes"]] == [("N1", None), ("n2", 2), (None, 3), (None, 3)]
-    assert [(one.key, one.item, one.rows) for one in report.duplicate_keys] == [("1", "N1", 2)]
+    assert [(duplicate.key, duplicate.item, duplicate.rows) for duplicate in report.duplicate_keys] == [("1", "N1", 2)]
 
 
 def test_no_list_of_nodes_is_complete_while_a_row_is_lost(tmp_path):

@@ -57,7 +57,7 @@ def test_the_same_inventory_gives_the_same_rows_in_every_format_and_every_time(w
     assert all(table.equals(made[0][0]) and report == made[0][1] for table, report in made)
     report = made[0][1]
     assert report.rows == 20_000 and report.rows_set_aside == 0 and report.unknown_cells > 0 and report.duplicates > 0
-    assert [one.rows for one in report.unknown_names] == sorted((one.rows for one in report.unknown_names), reverse=True)
+    assert [name.rows for name in report.unknown_names] == sorted((name.rows for name in report.unknown_names), reverse=True)
     assert report.columns_not_mapped == ("notes",)
 
 
@@ -186,7 +186,9 @@ def test_a_proposed_mapping_can_be_used_at_once(written):
         assert sum(batch.num_rows for batch in Fleet(opened, mapping)) > 0
 
 
-@given(st.lists(st.tuples(st.text(max_size=20), st.lists(st.text(max_size=30), max_size=4)), max_size=6, unique_by=lambda one: one[0]))
+@given(
+    st.lists(st.tuples(st.text(max_size=20), st.lists(st.text(max_size=30), max_size=4)), max_size=6, unique_by=lambda column: column[0])
+)
 def test_any_columns_give_a_mapping_that_is_read(columns):
     """Whatever columns are called and hold, the proposal is YAML whose only problem may be that nothing was recognised."""
     from supportable.errors import MappingError

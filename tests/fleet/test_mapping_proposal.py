@@ -141,7 +141,7 @@ def test_a_name_is_filled_in_as_people_say_it(tmp_path):
         rows = [row for batch in fleet for row in batch.to_pylist()]
 
     assert [row["workload.release"] for row in rows] == ["postgresql-16", None]
-    assert [(one.text, one.rows) for one in fleet.report().unknown_names] == [("Kasse", 1)]
+    assert [(name.text, name.rows) for name in fleet.report().unknown_names] == [("Kasse", 1)]
 
 
 def test_a_fact_of_the_whole_fleet_is_stated_once(tmp_path):
@@ -170,13 +170,13 @@ def test_a_fact_of_the_whole_fleet_hides_no_doubt(tmp_path):
     nodes = [node for row in rows for node in row["nodes"]]
 
     assert [row["cluster.service"] for row in rows] == ["mscs", None, None]
-    assert [(one["nodes.hypervisor"], one["nodes.hypervisor_version"]) for one in nodes] == [
+    assert [(node["nodes.hypervisor"], node["nodes.hypervisor_version"]) for node in nodes] == [
         ("vmware", "8.0"),
         (None, None),
         ("kvm", None),
         (None, None),
     ]
-    assert all(one["nodes.os.extended_support|absent"] for one in nodes)
+    assert all(node["nodes.os.extended_support|absent"] for node in nodes)
 
 
 def test_a_fact_of_the_whole_fleet_is_put_only_where_it_can_be_true(tmp_path):

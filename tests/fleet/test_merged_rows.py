@@ -30,9 +30,9 @@ def test_a_merged_row_knows_only_what_no_row_denies(parts):
     merged = deployment_of_row(merge_rows(rows)[0])
 
     for name, value in merged.values.items():
-        told = [one.values[name] for one in map(deployment_of_row, rows) if name in one.values]
+        told = [deployment.values[name] for deployment in map(deployment_of_row, rows) if name in deployment.values]
         assert value in told
         assert name.endswith("build") or set(map(repr, told)) == {repr(value)}
     for name, listing in merged.listings.items():
-        said = [one.listings[name] for one in map(deployment_of_row, rows) if name in one.listings]
-        assert not listing.complete or any(one.complete for one in said)
+        said = [deployment.listings[name] for deployment in map(deployment_of_row, rows) if name in deployment.listings]
+        assert not listing.complete or any(source.complete for source in said)

@@ -65,7 +65,7 @@ def tables(nul: bool) -> st.SearchStrategy[pyarrow.Table]:
     integers = [st.none() | st.integers(-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for bits in (8, 64)]
     row = st.tuples(text, text, many, many, st.none() | st.booleans(), *integers, st.none() | st.dates())
     return st.lists(row, max_size=12).map(
-        lambda rows: pyarrow.Table.from_pylist([dict(zip(SCHEMA.names, one, strict=True)) for one in rows], SCHEMA)
+        lambda rows: pyarrow.Table.from_pylist([dict(zip(SCHEMA.names, row, strict=True)) for row in rows], SCHEMA)
     )
 
 
@@ -116,7 +116,7 @@ def read(kind: str, where: str, server: Server | None = None) -> list[dict]:
         return [row | {"true": None if row["true"] is None else bool(row["true"])} for row in rows]
     data = gzip.decompress(Path(where).read_bytes()) if where.endswith(".gz") else Path(where).read_bytes()
     if kind.startswith("csv"):
-        types = {one.name: pyarrow.string() if one.name in LISTS else one.type for one in SCHEMA}
+        types = {column.name: pyarrow.string() if column.name in LISTS else column.type for column in SCHEMA}
         options = pyarrow.csv.ConvertOptions(
             column_types=types, strings_can_be_null=True, quoted_strings_can_be_null=False, null_values=[""]
         )
@@ -138,7 +138,7 @@ def output(request, tmp_path):
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "ndjson.gz", *DATABASES])
 def test_what_is_written_is_what_is_read(kind, request):
-    """Any text, NULL and list is read back as written, within the limits that `docs/fleet-outputs.md` states for the format."""
+    """Texts, NULLs and lists are read back as written, within each format's limits (`docs/fleet-outputs.md`)."""
     server = request.getfixturevalue("server") if kind == "postgresql" else None
     database = server.new_database() if server else ""
 
@@ -722,8 +722,8 @@ def test_a_csv_for_a_spreadsheet_has_a_mark_and_no_formula(tmp_path):
     cells = list(csv.reader(marked.decode("utf-8-sig").splitlines()))[1:]
 
     assert marked.startswith(b"\xef\xbb\xbf") and not plain.startswith(b"\xef\xbb\xbf")
-    assert [one for one, _, _ in cells] == ["'=1+1", "'@SUM(1)", "'+1", "'-1", "'\t=1", "a=1", "", "", "München"]
-    assert {one for _, _, one in cells} == {"-1"}
+    assert [key for key, _, _ in cells] == ["'=1+1", "'@SUM(1)", "'+1", "'-1", "'\t=1", "a=1", "", "", "München"]
+    assert {small for _, _, small in cells} == {"-1"}
     assert plain.decode().splitlines()[1] == "=1+1,=1+1,-1"
     with pytest.raises(UsageError, match="cannot tell the format"), open_output("spreadsheet:a.parquet", rows.schema):
         pass

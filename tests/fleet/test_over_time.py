@@ -43,7 +43,7 @@ def asked(inventory, as_of: str, known: str = KNOWN) -> Asked:
 def checked(inventory, as_of: str, known: str = KNOWN) -> dict[str, dict[str, int]]:
     """The levels that `check` counts on a day, by issuer."""
     levels_only = asked(inventory, as_of, known)._replace(alone=False, different_max=0)
-    return {one.issuer: dict(one.levels) for one in check_fleet(levels_only, None, quiet, None).issuers}
+    return {issuer.issuer: dict(issuer.levels) for issuer in check_fleet(levels_only, None, quiet, None).issuers}
 
 
 @pytest.fixture(scope="module")
@@ -53,19 +53,19 @@ def forecast(inventory):
 
 def test_every_step_is_what_check_says_of_its_day(inventory, forecast):
     """The levels from a day on are those of `check` on that day; nothing changes on the day before a turn."""
-    days = sorted({day for one in forecast.issuers for day, _ in one.steps})
+    days = sorted({day for issuer in forecast.issuers for day, _ in issuer.steps})
     assert len(days) > 4
     for day in (days[0], days[1], days[len(days) // 2], days[-1]):
         found = checked(inventory, day)
-        for one in forecast.issuers:
-            levels = [levels for since, levels in one.steps if since <= day][-1]
-            assert dict(levels) == found[one.issuer]
+        for issuer in forecast.issuers:
+            levels = [levels for since, levels in issuer.steps if since <= day][-1]
+            assert dict(levels) == found[issuer.issuer]
 
 
 def test_a_turn_accounts_for_its_step(forecast):
     """The moves of a turn lead from the levels before it to those after it, and the clauses behind the falls are not fewer than none."""
-    for one in forecast.issuers:
-        for (_, before), (day, after), turn in zip(one.steps, one.steps[1:], one.turns, strict=False):
+    for issuer in forecast.issuers:
+        for (_, before), (day, after), turn in zip(issuer.steps, issuer.steps[1:], issuer.turns, strict=False):
             assert turn.day == day
             moved = Counter(before)
             for move in turn.moves:
@@ -100,25 +100,25 @@ def test_a_comparison_adds_up(inventory, changed, two):
     after = changed if two else inventory
     found = diff_fleets(asked(inventory, "2009-01-01"), asked(after, "2013-01-01"), [], [], quiet)
     sides = checked(inventory, "2009-01-01"), checked(after, "2013-01-01")
-    for one in found.issuers:
-        assert (dict(one.before), dict(one.after)) == (sides[0][one.issuer], sides[1][one.issuer])
-        moved = Counter(one.before)
-        for change in one.changes:
+    for issuer in found.issuers:
+        assert (dict(issuer.before), dict(issuer.after)) == (sides[0][issuer.issuer], sides[1][issuer.issuer])
+        moved = Counter(issuer.before)
+        for change in issuer.changes:
             assert sum(change.shares) == change.move.deployments
             assert change.shares.policy == 0 and (two or change.shares.evidence == 0)
             moved[change.move.before] -= change.move.deployments
             moved[change.move.after] += change.move.deployments
         gone = moved.pop(NOT_THERE, 0)
-        assert {level: moved[level] for level in LEVELS} == dict(one.after)
-        assert gone == sum(sides[0][one.issuer].values()) - sum(sides[1][one.issuer].values())
-        assert two or not {"is new", "is gone"} & {change.move.kind for change in one.changes}
-    assert any(change.shares.calendar for one in found.issuers for change in one.changes)
+        assert {level: moved[level] for level in LEVELS} == dict(issuer.after)
+        assert gone == sum(sides[0][issuer.issuer].values()) - sum(sides[1][issuer.issuer].values())
+        assert two or not {"is new", "is gone"} & {change.move.kind for change in issuer.changes}
+    assert any(change.shares.calendar for issuer in found.issuers for change in issuer.changes)
 
 
 def test_a_later_publication_is_attributed_to_the_policy(inventory):
     """Two values of `--known` are two policies, so the whole change is attributed to the policy."""
     found = diff_fleets(asked(inventory, "2009-01-01", "2003-01-01"), asked(inventory, "2009-01-01", KNOWN), [], [], quiet)
-    changes = [change for one in found.issuers for change in one.changes]
+    changes = [change for issuer in found.issuers for change in issuer.changes]
     assert changes
     assert all(change.shares == (Fraction(0), Fraction(change.move.deployments), Fraction(0)) for change in changes)
 
@@ -149,7 +149,7 @@ def test_two_revisions_of_a_pack_are_compared(inventory, repository, command):
     )  # fmt: skip
     assert done.returncode == 0, done.stderr
     said = json.loads(done.stdout)
-    microsoft = next(one for one in said["issuers"] if one["issuer"] == "microsoft")
+    microsoft = next(issuer for issuer in said["issuers"] if issuer["issuer"] == "microsoft")
     assert {change["kind"] for change in microsoft["changes"]} & {"falls", "moves within undecided", "becomes decided"}
     assert all(change["owed_to"]["calendar"]["numerator"] == 0 for change in microsoft["changes"])
     assert "kb810986." in json.dumps(microsoft)
@@ -182,9 +182,9 @@ def test_usage_errors_give_one_sentence(inventory, command, tmp_path, arguments,
 def test_a_forecast_is_written_in_every_format(inventory, forecast, command, tmp_path):
     """Text, JSON, HTML and iCalendar of one forecast name the same days; the calendar names the end of a release by its last day."""
     said = json.loads(render_forecast(forecast, "json", 80))
-    days = sorted({turn["day"] for one in said["issuers"] for turn in one["turns"]})
+    days = sorted({turn["day"] for issuer in said["issuers"] for turn in issuer["turns"]})
     assert days
-    lasts = {day_from(one["day"], 1): one["day"] for one in said["losses"]}
+    lasts = {day_from(loss["day"], 1): loss["day"] for loss in said["losses"]}
     for form in ("text", "html"):
         text = render_forecast(forecast, form, 80, full=True)
         assert all(day in text for day in days)
@@ -197,4 +197,4 @@ def test_a_forecast_is_written_in_every_format(inventory, forecast, command, tmp
 
 def test_deployments_of_the_sample_are_all_counted(forecast):
     """Every step of every issuer counts each deployment once."""
-    assert all(sum(levels.values()) == CLUSTERS for one in forecast.issuers for _, levels in one.steps)
+    assert all(sum(levels.values()) == CLUSTERS for issuer in forecast.issuers for _, levels in issuer.steps)

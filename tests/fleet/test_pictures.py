@@ -43,9 +43,9 @@ def test_the_parts_of_a_bar_meet_and_add_up(found, missing):
 @given(forecasts())
 def test_the_columns_of_a_curve_fill_it(found):
     """From step to step the bands reach from the foot to the share of the largest sum, and the columns reach from edge to edge."""
-    for one in found.issuers:
-        whole = max(sum(step.values()) for _, step in one.steps)
-        drawn = curve(one, found.first, found.until)
+    for issuer in found.issuers:
+        whole = max(sum(step.values()) for _, step in issuer.steps)
+        drawn = curve(issuer, found.first, found.until)
         starts = sorted({place(block.x) for block in drawn.blocks})
         for x in starts:
             column = [block for block in drawn.blocks if place(block.x) == x]
@@ -53,7 +53,7 @@ def test_the_columns_of_a_curve_fill_it(found):
             assert sorted(place(block.y) + place(block.height) for block in column)[-1] == 100_000
             tops = [100_000 - place(block.y) for block in column]
             assert sum(place(block.height) for block in column) == max(tops)
-        if all(sum(step.values()) == whole for _, step in one.steps) and whole:
+        if all(sum(step.values()) == whole for _, step in issuer.steps) and whole:
             widths = {place(block.x): place(block.width) for block in drawn.blocks}
             assert sum(widths.values()) == 100_000
             assert all(x == 0 or x in {before + width for before, width in widths.items()} for x in widths)
@@ -63,23 +63,23 @@ def test_the_columns_of_a_curve_fill_it(found):
 def test_every_turn_has_a_mark_where_its_day_is(ahead, more):
     """Marks are numbered as the turns are, stand at the day's part of the span, and two numbers never stand on each other."""
     until = max([1, *ahead]) + more
-    days = [(FIRST + timedelta(days=one)).isoformat() for one in ahead]
+    days = [(FIRST + timedelta(days=offset)).isoformat() for offset in ahead]
     move = Move("falls", "full", "limited", 1, "a")
     turns = tuple(Turn(day, (move,), (), ()) for day in days)
     forecast = IssuerForecast("one", ((FIRST.isoformat(), levels(9, 0, 0, 0, 0)),), turns)
     drawn = curve(forecast, FIRST.isoformat(), (FIRST + timedelta(days=until)).isoformat())
 
     assert [mark.number for mark in drawn.marks] == list(range(1, len(ahead) + 1))
-    assert [place(mark.at) for mark in drawn.marks] == [percent(one, until) for one in ahead]
+    assert [place(mark.at) for mark in drawn.marks] == [percent(offset, until) for offset in ahead]
     for rare, apart in ((0, 13_000), (1, 3_000)):
         shown = [place(mark.at) for mark in drawn.marks if mark.rare <= rare]
         assert all(after - before >= apart for before, after in pairwise(shown))
 
 
 @given(st.dates(min_value=date(1, 1, 1)), st.dates(min_value=date(1, 1, 1)))
-def test_the_axis_is_right_for_days_and_for_centuries(one, other):
+def test_the_axis_is_right_for_days_and_for_centuries(start, other):
     """Every label of the axis names a day within it, stands where that day is, and there are few enough to read."""
-    first, until = sorted((one, other))
+    first, until = sorted((start, other))
     span = max(1, (until - first).days)
     drawn = curve(IssuerForecast("one", ((first.isoformat(), levels(1, 0, 0, 0, 0)),), ()), first.isoformat(), until.isoformat())
 
@@ -99,7 +99,7 @@ def test_labels_beside_a_curve_stand_apart(found):
 
     assert {label.text for label in drawn.beside} == {level for level, count in found.items() if count}
     assert all(after - before >= 1000 * APART for before, after in pairwise(places))
-    assert all(0 < one < 100_000 for one in places)
+    assert all(0 < place < 100_000 for place in places)
 
 
 @given(counts)
@@ -123,7 +123,7 @@ def test_rounded_parts_add_up(parts):
     shown = [Fraction(text.replace(" ", "")) for text in tenths(parts)]
 
     assert sum(shown) == whole
-    assert all(abs(one - part) < Fraction(1, 10) for one, part in zip(shown, parts, strict=True))
+    assert all(abs(value - part) < Fraction(1, 10) for value, part in zip(shown, parts, strict=True))
     assert all(text == number(int(part)) for text, part in zip(tenths(parts), parts, strict=True) if part.denominator == 1)
 
 
@@ -134,4 +134,4 @@ def test_no_group_is_lost(groups, at_most):
 
     assert len(cut.shown) + cut.others == len(groups) and len(cut.shown) <= at_most
     for level in levels(0, 0, 0, 0, 0):
-        assert sum(one.levels[level] for one in cut.shown) + cut.rest.get(level, 0) == sum(one.levels[level] for one in groups)
+        assert sum(group.levels[level] for group in cut.shown) + cut.rest.get(level, 0) == sum(group.levels[level] for group in groups)

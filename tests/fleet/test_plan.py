@@ -87,8 +87,8 @@ def test_each_form_has_the_numbers(planned):
     made = validator("fleet-plan")
     made.validate(tree)
     assert next(made.iter_errors({**tree, "level": "high"}), None) is not None
-    assert tree["planned"]["deployments"] == sum(one["deployments"] for one in tree["planned"]["outcomes"]) == found.planned
-    assert last["changes_so_far"] == sum(len(one["changes"]) for one in tree["order"]["rounds"])
+    assert tree["planned"]["deployments"] == sum(outcome["deployments"] for outcome in tree["planned"]["outcomes"]) == found.planned
+    assert last["changes_so_far"] == sum(len(step["changes"]) for step in tree["order"]["rounds"])
 
 
 def test_blockers_are_reported(inventory):
@@ -99,8 +99,8 @@ def test_blockers_are_reported(inventory):
     found = plan_fleet(asked, Request(keep=fields), None, lambda _: None, None)
 
     assert found.deployments["no way"] > 0
-    assert sum(one.deployments for one in found.blocked) == found.deployments["no way"]
-    assert all(set(one.clauses) <= set(found.says) and one.clauses for one in found.blocked)
+    assert sum(blocker.deployments for blocker in found.blocked) == found.deployments["no way"]
+    assert all(set(blocker.clauses) <= set(found.says) and blocker.clauses for blocker in found.blocked)
     assert "Blockers that no plan can fix" in render(found, "text", 80)
 
 
@@ -137,7 +137,7 @@ def test_the_command_gives_rows_and_summaries(inventory, tmp_path, capsys):
     assert (tmp_path / "rows.csv").read_text() == shown
     summary = json.loads((tmp_path / "plan.json").read_text())
     assert summary["deployments"] == len(rows) > 1
-    without = next(one["deployments"] for one in summary["planned"]["outcomes"] if one["outcome"] == "no way")
+    without = next(outcome["deployments"] for outcome in summary["planned"]["outcomes"] if outcome["outcome"] == "no way")
     assert code == again
     assert (code == 10) == (without > 0)
 
@@ -178,7 +178,7 @@ def test_a_deployment_at_the_level_needs_no_change(inventory):
     with opened_fleet(asked) as (fleet, _):
         rows = [row for batch in fleet for row in batch.to_pylist()]
     at_level = sum(
-        any(one.surely_applies for one in found) and all(not one.applies or one.worst.word == "full" for one in found)
+        any(verdict.surely_applies for verdict in found) and all(not verdict.applies or verdict.worst.word == "full" for verdict in found)
         for found in (judge(deployment_of_row(row), compiled) for row in rows)
     )
     found = plan_fleet(asked, Request(), None, lambda _: None, None)
@@ -198,7 +198,7 @@ CLUSTERS = {
 
 def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
     """Status, changes and cost of a row are those of `plan`, which leaves nothing failing; what is broken comes before what will end."""
-    table, mapping, out = (tmp_path / one for one in ("nodes.csv", "mapping.yaml", "rows.jsonl"))
+    table, mapping, out = (tmp_path / name for name in ("nodes.csv", "mapping.yaml", "rows.jsonl"))
     lines = [",".join((key, f"{key}-{node}", *facts)) for key, facts in CLUSTERS.items() for node in "ab"]
     table.write_text("\n".join(["Cluster,Host name,Application,Operating system,Cluster software,Hypervisor", *lines]) + "\n")
     assert main(["fleet", "init", str(table), "-o", str(mapping)]) == 0
@@ -210,13 +210,13 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
         nodes = ", ".join(f"{{name: {node}, os: {system}, hypervisor: {hypervisor}}}" for node in "ab")
         (tmp_path / "one.yaml").write_text(f"workload: {workload}\ncluster: {{service: {service}}}\nnodes: [{nodes}]\n")
         alone = planning.plan(read_evidence([tmp_path / "one.yaml"]).deployment)
-        changes = [f"{one.step.field}={one.step.values[0]}" for phase in alone.advice.phases for one in phase.steps]
+        changes = [f"{step.step.field}={step.step.values[0]}" for phase in alone.advice.phases for step in phase.steps]
         assert (row["status"], row["cost"]) == (alone.advice.before.status, next((way.cost for way in alone.plan.ways), None))
-        assert [one.partition(" of ")[0] for one in row["changes"] or ()] == changes
+        assert [change.partition(" of ")[0] for change in row["changes"] or ()] == changes
         assert not changes or (alone.advice.last.status == "supported" and alone.advice.last.until >= found.until)
     due = [(None, ("mail",)), (None, ("old-mail",)), ("2027-01-12", ("orders", "stock")), ("2029-01-09", ("mail",))]
-    assert [(one.by, one.keys) for one in found.jobs] == due
-    assert (found.lasting, [one.key for one in found.blocked]) == (1, ["rac"])
+    assert [(job.by, job.keys) for job in found.jobs] == due
+    assert (found.lasting, [blocker.key for blocker in found.blocked]) == (1, ["rac"])
 
 
 def test_unplanned_configurations_are_counted(inventory, monkeypatch):

@@ -36,9 +36,9 @@ from supportable.pages.words import printable
 REAL = (fleet_answers.check(), fleet_answers.forecast(), fleet_answers.diff())
 ANSWERS = {
     **dict(zip(("check", "forecast", "diff"), REAL, strict=True)),
-    **{f"no issuer {at}": one for at, one in enumerate(NO_ISSUER)},
-    **{f"no deployment {at}": one for at, one in enumerate(NO_DEPLOYMENT)},
-    **{f"hostile {at} {which}": one for at, text in enumerate(HOSTILE_TEXTS) for which, one in enumerate(hostile(text))},
+    **{f"no issuer {at}": result for at, result in enumerate(NO_ISSUER)},
+    **{f"no deployment {at}": result for at, result in enumerate(NO_DEPLOYMENT)},
+    **{f"hostile {at} {which}": result for at, text in enumerate(HOSTILE_TEXTS) for which, result in enumerate(hostile(text))},
 }
 RENDER = {
     FleetCheck: (fleet_html.render_check, fleet_text.render_check, fleet_json.render_check),
@@ -76,7 +76,7 @@ def test_the_same_answer_gives_the_same_bytes(answer):
     forms = [render(answer) for render in renders]
 
     assert forms == [render(answer) for render in renders]
-    assert not any(str(Path(__file__).parents[2]) in one for one in forms)
+    assert not any(str(Path(__file__).parents[2]) in form for form in forms)
 
 
 def test_the_page_is_well_formed(page):
@@ -140,7 +140,7 @@ def test_pictures_and_tables_have_words(page):
     assert tags.count("caption") == tags.count("table")
     assert all(attributes.get("scope") in ("col", "row") for tag, attributes in elements if tag == "th")
     assert len(ids) == len(set(ids))
-    assert all(one in ids for _, attributes in elements for one in (attributes.get("aria-labelledby") or "").split())
+    assert all(reference in ids for _, attributes in elements for reference in (attributes.get("aria-labelledby") or "").split())
 
 
 def test_the_parts_of_every_bar_meet(page):
@@ -171,20 +171,20 @@ def test_hostile_text_is_text(text):
 def strings(written: object) -> set[str]:
     """Every text in a document."""
     if isinstance(written, dict):
-        return {one for value in written.values() for one in strings(value)}
+        return {string for value in written.values() for string in strings(value)}
     if isinstance(written, list):
-        return {one for value in written for one in strings(value)}
+        return {string for value in written for string in strings(value)}
     return {written} if isinstance(written, str) else set()
 
 
 def numbers_of_check(found: FleetCheck, listed: int, groups_shown: int) -> set[str]:
     """Every number of an answer that a form which lists so many has to hold."""
-    counts = [count for one in found.issuers for count in one.levels.values()]
-    for one in found.issuers:
-        counts += [count for _, count in one.failed[:listed]]
-        if one.levels["undecided"]:
-            counts += [count for ranked in (one.unknown, one.deciding) for _, count in ranked[:listed]]
-        for groups in one.groups.values():
+    counts = [count for issuer in found.issuers for count in issuer.levels.values()]
+    for issuer in found.issuers:
+        counts += [count for _, count in issuer.failed[:listed]]
+        if issuer.levels["undecided"]:
+            counts += [count for ranked in (issuer.unknown, issuer.deciding) for _, count in ranked[:listed]]
+        for groups in issuer.groups.values():
             if [group.value for group in groups] == [None]:
                 continue
             cut = largest(groups, groups_shown)
@@ -195,8 +195,8 @@ def numbers_of_check(found: FleetCheck, listed: int, groups_shown: int) -> set[s
 
 def numbers_of_forecast(found: FleetForecast) -> set[str]:
     """Every number of a forecast."""
-    counts = [count for one in found.issuers for _, levels in one.steps for count in levels.values()]
-    turns = [turn for one in found.issuers for turn in one.turns]
+    counts = [count for issuer in found.issuers for _, levels in issuer.steps for count in levels.values()]
+    turns = [turn for issuer in found.issuers for turn in issuer.turns]
     counts += [move.deployments for turn in turns for move in turn.moves] + [turn.falling for turn in turns]
     counts += [reason.deployments for turn in turns for reason in (*turn.falls_because, *turn.others_because)]
     return {number(count) for count in counts if count} | {day_in_words(turn.day) for turn in turns}
@@ -204,12 +204,12 @@ def numbers_of_forecast(found: FleetForecast) -> set[str]:
 
 def numbers_of_diff(found: FleetDiff) -> set[str]:
     """Every number of a comparison, with the shares as they are shown."""
-    counts = [count for one in found.issuers for levels in (one.before, one.after) for count in levels.values()]
-    counts += [abs(one.after.get(level, 0) - one.before.get(level, 0)) for one in found.issuers for level in one.before]
-    counts += [change.move.deployments for one in found.issuers for change in one.changes]
-    counts += [reason.deployments for one in found.issuers for reasons in one.because.values() for reason in reasons]
-    shares = {text for one in found.issuers for change in one.changes for _, text in owed(change.shares)}
-    shares |= {text for one in found.issuers if one.changes for _, text in owed(owed_in_all(one.changes))}
+    counts = [count for issuer in found.issuers for levels in (issuer.before, issuer.after) for count in levels.values()]
+    counts += [abs(issuer.after.get(level, 0) - issuer.before.get(level, 0)) for issuer in found.issuers for level in issuer.before]
+    counts += [change.move.deployments for issuer in found.issuers for change in issuer.changes]
+    counts += [reason.deployments for issuer in found.issuers for reasons in issuer.because.values() for reason in reasons]
+    shares = {text for issuer in found.issuers for change in issuer.changes for _, text in owed(change.shares)}
+    shares |= {text for issuer in found.issuers if issuer.changes for _, text in owed(owed_in_all(issuer.changes))}
     return {number(count) for count in counts if count} | shares
 
 
@@ -217,10 +217,10 @@ def test_a_real_answer_has_all_its_numbers_in_every_form():
     """Nothing of a whole real answer is lost in HTML, text or JSON, the report of the inventory included."""
     for name, wanted in (("forecast", numbers_of_forecast(REAL[1])), ("diff", numbers_of_diff(REAL[2]))):
         page, words = Page(page_of(name)).text.replace("−", "-"), " ".join(made(ANSWERS[name], 1).split())
-        assert [one for one in wanted if one not in page or one not in words] == []
+        assert [text for text in wanted if text not in page or text not in words] == []
     page, words = Page(page_of("check")).text, " ".join(made(REAL[0], 1).split())
-    assert [one for one in numbers_of_check(REAL[0], 10**6, 20) if one not in page] == []
-    assert [one for one in numbers_of_check(REAL[0], SHOWN, GROUPS_SHOWN) if one not in words] == []
+    assert [text for text in numbers_of_check(REAL[0], 10**6, 20) if text not in page] == []
+    assert [text for text in numbers_of_check(REAL[0], SHOWN, GROUPS_SHOWN) if text not in words] == []
     report = ("3 214 880", "1 204", "80 411", "212", "1 904", "41 200", "EX2K7 Ent SP1 RU4 (legacy)", "cmdb/readme.txt", "asset_owner")
     for page in (Page(page_of(name)).text for name in ("check", "forecast", "diff")):
         assert [text for text in report if text not in page] == []
@@ -232,13 +232,13 @@ def test_every_number_of_a_check_is_shown(found):
     """HTML has all numbers of what it lists, text of the first ten and the largest groups, and JSON gives back the whole."""
     page, words = Page(made(found, 0)).text, " ".join(made(found, 1).split())
 
-    assert all(one in page for one in numbers_of_check(found, 10**6, 20))
-    assert all(one in words for one in numbers_of_check(found, SHOWN, GROUPS_SHOWN))
-    for one, back in zip(found.issuers, json.loads(made(found, 2))["issuers"], strict=True):
-        assert back["levels"] == one.levels and back["undecided_searched"] == one.searched
-        assert [(row["clause"], row["deployments"]) for row in back["failed"]] == list(one.failed)
+    assert all(text in page for text in numbers_of_check(found, 10**6, 20))
+    assert all(text in words for text in numbers_of_check(found, SHOWN, GROUPS_SHOWN))
+    for summary, back in zip(found.issuers, json.loads(made(found, 2))["issuers"], strict=True):
+        assert back["levels"] == summary.levels and back["undecided_searched"] == summary.searched
+        assert [(row["clause"], row["deployments"]) for row in back["failed"]] == list(summary.failed)
         assert {group["by"]: [value["levels"] for value in group["values"]] for group in back["groups"]} == {
-            name: [group.levels for group in groups] for name, groups in one.groups.items()
+            name: [group.levels for group in groups] for name, groups in summary.groups.items()
         }
 
 
@@ -248,11 +248,11 @@ def test_every_number_of_a_forecast_is_shown(found):
     """Every level of every day, every move and every clause with its number stands in HTML and in text, and JSON gives back the whole."""
     page, words = Page(made(found, 0)).text, " ".join(made(found, 1).split())
 
-    assert all(one in page and one in words for one in numbers_of_forecast(found))
-    for one, back in zip(found.issuers, json.loads(made(found, 2))["issuers"], strict=True):
-        assert [(step["from"], step["levels"]) for step in back["steps"]] == [(day, levels) for day, levels in one.steps]
-        assert [turn["falling"] for turn in back["turns"]] == [turn.falling for turn in one.turns]
-        assert [[tuple(move.values()) for move in turn["moves"]] for turn in back["turns"]] == [list(turn.moves) for turn in one.turns]
+    assert all(text in page and text in words for text in numbers_of_forecast(found))
+    for forecast, back in zip(found.issuers, json.loads(made(found, 2))["issuers"], strict=True):
+        assert [(step["from"], step["levels"]) for step in back["steps"]] == [(day, levels) for day, levels in forecast.steps]
+        assert [turn["falling"] for turn in back["turns"]] == [turn.falling for turn in forecast.turns]
+        assert [[tuple(move.values()) for move in turn["moves"]] for turn in back["turns"]] == [list(turn.moves) for turn in forecast.turns]
 
 
 @settings(max_examples=15)
@@ -261,10 +261,10 @@ def test_every_number_of_a_comparison_is_shown(found):
     """Levels, moves, shares and clauses stand in HTML and in text; the shares in JSON are exact and add up to what moved."""
     page, words = Page(made(found, 0)).text.replace("−", "-"), " ".join(made(found, 1).split())
 
-    assert all(one in page and one in words for one in numbers_of_diff(found))
-    for one, back in zip(found.issuers, json.loads(made(found, 2))["issuers"], strict=True):
-        assert back["before"] == one.before and back["after"] == one.after
-        for change, row in zip(one.changes, back["changes"], strict=True):
+    assert all(text in page and text in words for text in numbers_of_diff(found))
+    for difference, back in zip(found.issuers, json.loads(made(found, 2))["issuers"], strict=True):
+        assert back["before"] == difference.before and back["after"] == difference.after
+        for change, row in zip(difference.changes, back["changes"], strict=True):
             parts = [Fraction(part["numerator"], part["denominator"]) for part in row["owed_to"].values()]
             assert sum(parts) == row["deployments"] == change.move.deployments
             assert all(abs(part - Fraction(shown["decimal"])) < 10**-5 for part, shown in zip(parts, row["owed_to"].values(), strict=True))
@@ -326,12 +326,12 @@ def test_a_calendar_reads_back_to_the_same_days(found):
     read = events(text)
 
     assert [event.decoded("dtstart") for event in read] == sorted(
-        {date.fromisoformat(turn.day) for one in found.issuers for turn in one.turns}
+        {date.fromisoformat(turn.day) for issuer in found.issuers for turn in issuer.turns}
     )
     assert len({str(event["uid"]) for event in read}) == len(read)
     assert all(event.decoded("dtstamp") == datetime(2026, 11, 25, tzinfo=UTC) for event in read)
     for event in read:
-        turns = [turn for one in found.issuers for turn in one.turns if turn.day == event.decoded("dtstart").isoformat()]
+        turns = [turn for issuer in found.issuers for turn in issuer.turns if turn.day == event.decoded("dtstart").isoformat()]
         largest_fall = max(turn.falling for turn in turns)
         assert not largest_fall or number(largest_fall) in str(event["summary"])
         assert all(number(move.deployments) in str(event["description"]) for turn in turns for move in turn.moves)
@@ -363,9 +363,9 @@ def test_hostile_text_makes_no_property_of_a_calendar(text):
 def test_tomorrow_s_forecast_replaces_the_events_of_today():
     """The UID of a day depends on the inventory and the day alone, so that a calendar program updates what it has."""
     forecast = REAL[1]
-    issuers = tuple(one._replace(turns=tuple(turn._replace(falls_because=()) for turn in one.turns)) for one in forecast.issuers)
+    issuers = tuple(issuer._replace(turns=tuple(turn._replace(falls_because=()) for turn in issuer.turns)) for issuer in forecast.issuers)
     later = forecast._replace(issuers=issuers, known="2026-12-24", first="2026-12-24")
-    uids = [[str(event["uid"]) for event in events(ics.render_forecast(one))] for one in (forecast, later)]
+    uids = [[str(event["uid"]) for event in events(ics.render_forecast(version))] for version in (forecast, later)]
 
     assert uids[0] == uids[1]
     assert uids[0] != [str(event["uid"]) for event in events(ics.render_forecast(forecast._replace(where="other.csv")))]

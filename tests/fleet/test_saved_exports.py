@@ -79,7 +79,7 @@ SAVED = {
     "with a delimiter behind each row": text([HEADER, *([*row, ""] for row in ROWS)]).encode(),
     "with a column without a name": text([[*HEADER, "", "Notiz"], *([*row, "x", "y"] for row in ROWS)]).encode(),
     "with a header of two lines": text([[*HEADER[:-1], "Kosten\nin Euro"], *ROWS]).encode(),
-    "with its header in capitals": text([[one.upper() for one in HEADER], *ROWS]).encode(),
+    "with its header in capitals": text([[name.upper() for name in HEADER], *ROWS]).encode(),
     "with notes of several lines": text([HEADER, *([*row[:-1], "a\r\nb"] for row in ROWS)]).encode("cp1252"),
 }
 
@@ -119,7 +119,9 @@ def test_an_open_quote_costs_its_own_line(tmp_path):
     rows, report = read(tmp_path / "a.csv")
 
     assert len(rows) == 39 and report.rows == 40
-    assert [(one.place.line, one.reason) for one in report.set_aside] == [(13, "a quote that is not closed at the end of the cell")]
+    assert [(skipped.place.line, skipped.reason) for skipped in report.set_aside] == [
+        (13, "a quote that is not closed at the end of the cell")
+    ]
 
 
 def workbook(path: Path, merged: bool = False) -> None:
@@ -135,7 +137,7 @@ def workbook(path: Path, merged: bool = False) -> None:
     sheet.append([])
     sheet.append(HEADER)
     for number, row in enumerate(ROWS):
-        cells = [None if one == "" else one for one in row]
+        cells = [None if cell == "" else cell for cell in row]
         cells[4], cells[5] = (0, datetime(2026, 12, 16)) if row[5] else (None, None)
         if merged and number % 2:
             cells[0] = cells[1] = None

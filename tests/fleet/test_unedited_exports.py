@@ -100,14 +100,14 @@ def test_a_machine_gets_its_life_cycle_and_a_cluster_the_question(tmp_path, pack
     batches, rows, report = read(written(tmp_path, content))
     found = answers(batches, packs)
 
-    assert {key: standing_of(one) for key, one in found.items()} == {
+    assert {key: standing_of(answer) for key, answer in found.items()} == {
         **dict.fromkeys(("web", "sap", "db", "kasse"), IN_SUPPORT), "A": "open", "old": ENDED, "pc": "not-covered",
     }  # fmt: skip
     assert found["web"].headline == "Windows Server 2022 is in support until 14 October 2031; whether it is in a cluster is not known"
     assert (found["web"].status, found["web"].until) == ("open", "2031-10-14")
     assert "depending on the service pack" in found["sap"].headline and "the release of its application" in found["db"].headline
     assert "fixes for RHEL 8.6 ended" in found["kasse"].headline and "its application" in found["kasse"].headline
-    assert [one.text for one in report.unknown_names] == ["Kasse"]
+    assert [name.text for name in report.unknown_names] == ["Kasse"]
     for key, row in rows.items():
         deployment = derive(doubted_deployment(row))
         assert answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY)).headline == found[key].headline

@@ -37,7 +37,7 @@ def commands() -> Mapping[str, Command]:
         "forecast": Command("show which deployments lose support, and when", _forecast_arguments, _forecast),
         "explain": Command("show the full result for one deployment in an inventory", _explain_arguments, _explain),
     }
-    return {name: one._replace(run=partial(_interruptible, one.run)) for name, one in found.items()}
+    return {name: command._replace(run=partial(_interruptible, command.run)) for name, command in found.items()}
 
 
 def _interruptible(run: Callable[[argparse.Namespace], int], options: argparse.Namespace) -> int:
@@ -232,7 +232,7 @@ def _plan(options: argparse.Namespace) -> int:
         raise UsageError(
             "`--format csv` and `-o` both write the rows", None, "use only one of them; `--report FILE` saves the CSV to a file"
         )
-    keep = tuple(make.field_named(one) for one in options.keep)
+    keep = tuple(make.field_named(name) for name in options.keep)
     level, cost = Level[options.to.upper()], Path(options.cost) if options.cost else None
     wish = make.Request(level, tuple(options.issuer), keep, make.values_by_field(options.allow, keep, "--allow"), cost)
     asked, cache = _asked(options), cache_folder(os.environ)

@@ -48,7 +48,7 @@ def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Plann
     whole = sum(needing.values())
     frequent = sorted(needing, key=lambda at: -needing[at])[:plans_max]
     planned = set(frequent) if sum(needing[at] for at in frequent) >= COVERED_MIN * whole else set()
-    fixes = {(one.issuer, one.fix) for at in needing if (one := worst_finding(kinds[at][0])) is not None and one.fix}
+    fixes = {(finding.issuer, finding.fix) for at in needing if (finding := worst_finding(kinds[at][0])) is not None and finding.fix}
     # A fix that extends another with a remark counts as the same action.
     plain = {(issuer, fix): min(other for by, other in fixes if by == issuer and fix.startswith(other)) for issuer, fix in fixes}
     together: dict[object, list[tuple[Work, Alike]]] = {}
@@ -62,7 +62,7 @@ def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Plann
             # A generic fix such as "upgrade to a supported release" is a separate action for each vendor.
             fix = plain[worst.issuer, worst.fix]
             together.setdefault((worst.issuer, fix), []).append((Work((fix,), None, worst.text, None), alike))
-    found = sorted(map(_action, together.values()), key=lambda one: (-one.deployments, -one.now, one.by or "", one.steps))
+    found = sorted(map(_action, together.values()), key=lambda action: (-action.deployments, -action.now, action.by or "", action.steps))
     return Actions(tuple(found), whole, whole - sum(needing[at] for at in planned), until)
 
 
@@ -103,7 +103,7 @@ def _first_work(planning: Planning, deployment: Deployment, answer: Answer) -> W
     from supportable.fleet.engines.configurations import in_order
     from supportable.fleet.plans import counted_of
 
-    listings = {name: in_order(one, name, list(range(len(one.items)))) for name, one in deployment.listings.items()}
+    listings = {name: in_order(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
     plan = counted_of(planning.plan(derive(deployment._replace(listings=listings)), among_many=True, before=answer))
     if not plan.tasks:
         return None

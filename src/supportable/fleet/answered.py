@@ -148,4 +148,4 @@ def ranked(counted: Mapping[str, int]) -> Groups:
     >>> ranked({"a": 1, "b": 2})
     (('b', 2), ('a', 1))
     """
-    return tuple(sorted(counted.items(), key=lambda one: (-one[1], one[0])))
+    return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))

@@ -23,7 +23,7 @@ def compared(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple
         if told is not None:
             found.setdefault(told, []).append(key)
     made = [Changed(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in found.items()]
-    return tuple(sorted(made, key=lambda one: (KINDS.index(one.kind), -one.deployments, one.why)))
+    return tuple(sorted(made, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
@@ -32,11 +32,17 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
         there = after or before
         assert there is not None
         return ("new" if before is None else "gone"), _stands(there)
-    came = [one.text for one in after.findings if one.text not in {other.text for other in before.findings}]
-    went = [one.text for one in before.findings if one.text not in {other.text for other in after.findings}]
-    hoped = {one.text for one in before.findings if one.unless} - {one.text for one in before.findings if not one.unless}
-    came += [f"{one.text} Extended support no longer covers it." for one in after.findings if one.text in hoped and not one.unless]
-    certain_before, certain_after = ({one.text for one in answer.findings if not one.unless} for answer in (before, after))
+    came = [finding.text for finding in after.findings if finding.text not in {other.text for other in before.findings}]
+    went = [finding.text for finding in before.findings if finding.text not in {other.text for other in after.findings}]
+    hoped = {finding.text for finding in before.findings if finding.unless} - {
+        finding.text for finding in before.findings if not finding.unless
+    }
+    came += [
+        f"{finding.text} Extended support no longer covers it."
+        for finding in after.findings
+        if finding.text in hoped and not finding.unless
+    ]
+    certain_before, certain_after = ({finding.text for finding in answer.findings if not finding.unless} for answer in (before, after))
     if came and certain_after < certain_before and went:
         # An upgrade to a release that has also ended, but for which extended support is available.
         return "better", f"Resolved: {went[0]} Now: {came[0]}"

@@ -22,14 +22,18 @@ class Alike(NamedTuple):
 
 def worst_finding(answer: Answer) -> Problem | None:
     """Return the finding that a deployment is counted under; definite ones rank above those that a purchase may have resolved."""
-    return min(answer.findings, key=lambda one: (one.unless is not None, STATUSES.index(one.status)), default=None)
+    return min(answer.findings, key=lambda finding: (finding.unless is not None, STATUSES.index(finding.status)), default=None)
 
 
 def _current(findings: Sequence[Problem], life_cycles: Container[str]) -> list[Problem]:
     """Return the distinct findings, omitting earlier phases of a life cycle that has ended completely."""
-    over = {one.address for one in findings if one.clause in life_cycles and one.status == NOT_SUPPORTED and one.unless is None}
-    once = {one.text: one for one in reversed(findings)}.values()
-    return [one for one in once if not (one.status == LIMITED and one.clause in life_cycles and one.address in over)]
+    over = {
+        finding.address
+        for finding in findings
+        if finding.clause in life_cycles and finding.status == NOT_SUPPORTED and finding.unless is None
+    }
+    once = {finding.text: finding for finding in reversed(findings)}.values()
+    return [finding for finding in once if not (finding.status == LIMITED and finding.clause in life_cycles and finding.address in over)]
 
 
 def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str] = ()) -> FleetAnswers:
@@ -51,17 +55,19 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
             if name is not None:
                 groups.setdefault(name, Counter())[answer.status] += own
         findings = _current(answer.findings, life_cycles)
-        for one in findings:
-            matters.setdefault((one.text, one.unless), []).append((one, alike))
+        for finding in findings:
+            matters.setdefault((finding.text, finding.unless), []).append((finding, alike))
         if (first := worst_finding(answer)) is not None:
             worst.setdefault((first.text, first.unless), []).append((first, alike))
-            also.setdefault((first.text, first.unless), Counter()).update({one.text: count for one in findings if one.text != first.text})
+            also.setdefault((first.text, first.unless), Counter()).update(
+                {finding.text: count for finding in findings if finding.text != first.text}
+            )
         uncovered.update(dict.fromkeys(answer.not_covered, count))
         if answer.status == OPEN:
-            questions.update({one.text: count for one in answer.questions[:1]})
+            questions.update({question.text: count for question in answer.questions[:1]})
         elif answer.status == SUPPORTED:
-            assumed.update({one.text: count for one in answer.assumed})
-            doubtful.update(one.text for one in answer.assumed if one.ask)
+            assumed.update({assumption.text: count for assumption in answer.assumed})
+            doubtful.update(assumption.text for assumption in answer.assumed if assumption.ask)
             conditional.update(alike.labels if answer.conditions else {})
     return FleetAnswers(
         statuses={status: statuses[status] for status in STATUSES},
@@ -69,10 +75,10 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
         questions=ranked(questions),
         groups=tuple(
             (name, {status: own[status] for status in STATUSES})
-            for name, own in sorted(groups.items(), key=lambda one: (-one[1][NOT_SUPPORTED], -one[1].total(), one[0]))
+            for name, own in sorted(groups.items(), key=lambda group: (-group[1][NOT_SUPPORTED], -group[1].total(), group[0]))
         ),
         not_covered=ranked(uncovered),
-        assumed=tuple(sorted(ranked(assumed), key=lambda one: one[0] not in doubtful)),
+        assumed=tuple(sorted(ranked(assumed), key=lambda entry: entry[0] not in doubtful)),
         conditional=conditional.total(),
         conditional_by_group={name: count for name, count in conditional.items() if name is not None},
         in_support=standings[IN_SUPPORT],
@@ -83,11 +89,13 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
 
 
 def _in_order(matters: Iterable[Matter]) -> tuple[Matter, ...]:
-    return tuple(sorted(matters, key=lambda one: (one.unless is not None, STATUSES.index(one.status), -one.deployments, one.text)))
+    return tuple(
+        sorted(matters, key=lambda matter: (matter.unless is not None, STATUSES.index(matter.status), -matter.deployments, matter.text))
+    )
 
 
 def _matter(having: Sequence[tuple[Problem, Alike]]) -> Matter:
-    worst = min((one for one, _ in having), key=lambda one: (STATUSES.index(one.status), one.fix is None, one.fix))
+    worst = min((finding for finding, _ in having), key=lambda finding: (STATUSES.index(finding.status), finding.fix is None, finding.fix))
     labels: Counter[str | None] = Counter()
     for _, alike in having:
         labels.update(alike.labels)

@@ -37,7 +37,7 @@ def shares(states: Mapping[Mix, State]) -> Shares:
     for mix in MIXES:
         for factor in range(3):
             if not mix[factor]:
-                joined = tuple(1 if at == factor else one for at, one in enumerate(mix))
+                joined = tuple(1 if at == factor else side for at, side in enumerate(mix))
                 found[factor] += _WEIGHTS[sum(mix)] * (reached[joined] - reached[mix])  # type: ignore[index]
     return Shares(*found)
 

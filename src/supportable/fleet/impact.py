@@ -59,10 +59,10 @@ class Lifting:
 
     def __init__(self, found: Iterable[Liftable]) -> None:
         alike: dict[tuple[frozenset[frozenset[Change]], int], int] = {}
-        for one in found:
-            if one.ways:
-                key = (frozenset(one.ways), one.cost)
-                alike[key] = alike.get(key, 0) + one.deployments
+        for liftable in found:
+            if liftable.ways:
+                key = (frozenset(liftable.ways), liftable.cost)
+                alike[key] = alike.get(key, 0) + liftable.deployments
         self.changes = sorted({change for ways, _ in alike for way in ways for change in way}, key=order_of)
         bit = {change: 1 << at for at, change in enumerate(self.changes)}
         self.ways = [
@@ -76,8 +76,8 @@ class Lifting:
     def alone(self) -> tuple[tuple[tuple[Change, ...], int], ...]:
         """Return each set of changes that is a complete plan, with the number of deployments that it lifts, largest first."""
         sets = sorted({way for ways, _, _ in self.ways for way in ways})
-        found = [(self._named(one), self.lifted_by(one)) for one in sets]
-        return tuple(sorted(found, key=lambda one: (-one[1], len(one[0]), [order_of(change) for change in one[0]])))
+        found = [(self._named(way), self.lifted_by(way)) for way in sets]
+        return tuple(sorted(found, key=lambda entry: (-entry[1], len(entry[0]), [order_of(change) for change in entry[0]])))
 
     def rounds(self) -> tuple[Round, ...]:
         """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
@@ -86,11 +86,11 @@ class Lifting:
         while left:
             added = self._next(left, chosen)
             chosen |= added
-            lifted = [one for one in left if any(not way & ~chosen for way in one[0])]
-            left = [one for one in left if all(way & ~chosen for way in one[0])]
-            lifts, points = sum(one[1] for one in lifted), sum(one[1] * one[2] for one in lifted)
+            lifted = [entry for entry in left if any(not way & ~chosen for way in entry[0])]
+            left = [entry for entry in left if all(way & ~chosen for way in entry[0])]
+            lifts, points = sum(entry[1] for entry in lifted), sum(entry[1] * entry[2] for entry in lifted)
             in_all, steps = in_all + lifts, chosen.bit_count()
-            most, other = max((one for size, one in best.items() if size <= steps), default=(None, 0)) if best else (None, 0)
+            most, other = max((result for size, result in best.items() if size <= steps), default=(None, 0)) if best else (None, 0)
             made.append(
                 Round(
                     changes=self._named(added), lifts=lifts, in_all=in_all, points=points, steps=steps, most=most, best=self._named(other)
@@ -104,7 +104,7 @@ class Lifting:
             for way in ways:
                 missing[way & ~chosen] = missing.get(way & ~chosen, 0) + count
         best, found = (0.0, 0.0, 0), 0
-        for added in sorted(missing, key=lambda one: (-missing[one], one))[:CANDIDATES_MAX]:
+        for added in sorted(missing, key=lambda candidate: (-missing[candidate], candidate))[:CANDIDATES_MAX]:
             lifted = [(count, cost) for ways, count, cost in left if any(not way & ~chosen & ~added for way in ways)]
             gain = sum(count for count, _ in lifted)
             rank = (-gain / max(1, added.bit_count()), sum(count * cost for count, cost in lifted) / gain, added)
@@ -127,7 +127,7 @@ class Lifting:
             return {}
         unions = [0]
         for part in parts:
-            unions += [one | part for one in unions]
+            unions += [union | part for union in unions]
         found: dict[int, tuple[int, int]] = {}
         for chosen in unions:
             size = chosen.bit_count()

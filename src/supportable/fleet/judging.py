@@ -133,7 +133,7 @@ def check_fleet(
             _write_rows(passing, writer, judges, asked.searches, on_progress)
         if asked.alone:
             on_progress("looking for single facts that decide a result")
-        issuers = tuple(summary_of(one.issuer, one.counted() if asked.alone else one.added_up()) for one in judges)
+        issuers = tuple(summary_of(judge.issuer, judge.counted() if asked.alone else judge.added_up()) for judge in judges)
         found = answering.found(on_progress) if answering is not None else None
         if answering is not None and answer_writer is not None:
             for rows in answering.rows():
@@ -244,13 +244,13 @@ def _by_level(states: Mapping[int, int]) -> dict[str, int]:
 
 def _groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]:
     groups = (Group(value, _by_level(states)) for value, states in values.items())
-    return tuple(sorted(groups, key=lambda one: (-one.deployments, one.value is None, one.value or "")))
+    return tuple(sorted(groups, key=lambda group: (-group.deployments, group.value is None, group.value or "")))
 
 
 def says_of(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
     """Return the text of each clause that fails or is unknown."""
-    named = {clause for one in issuers for clause, _ in (*one.failed, *one.unknown)}
-    return {clause.id: clause.says for one in compiled for clause in one.pack.clauses if clause.id in named}
+    named = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
+    return {clause.id: clause.says for prepared in compiled for clause in prepared.pack.clauses if clause.id in named}
 
 
 def explain_key(asked: Asked, key: str, cache: Path | None) -> Judgement:
@@ -279,22 +279,24 @@ def start_mapping(where: str) -> str:
 def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
     """Group packs by issuer."""
     found: dict[str, list[Compiled]] = {}
-    for one in compiled:
-        found.setdefault(one.pack.issuer, []).append(one)
+    for prepared in compiled:
+        found.setdefault(prepared.pack.issuer, []).append(prepared)
     return found
 
 
 def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
     """Group packs by issuer, keeping only the issuers that assign support levels."""
-    wanted = issuers_of_fleets([one.pack for one in compiled])
-    return by_issuer(one for one in compiled if one.pack.issuer in wanted)
+    wanted = issuers_of_fleets([prepared.pack for prepared in compiled])
+    return by_issuer(prepared for prepared in compiled if prepared.pack.issuer in wanted)
 
 
 def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
     """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
     involved = involved_issuers()
-    found = {one.issuer for one in packs if involved.get(one.issuer) != () or any(each.kind == "requirement" for each in one.clauses)}
-    return found or {one.issuer for one in packs}
+    found = {
+        pack.issuer for pack in packs if involved.get(pack.issuer) != () or any(clause.kind == "requirement" for clause in pack.clauses)
+    }
+    return found or {pack.issuer for pack in packs}
 
 
 def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:

@@ -44,7 +44,7 @@ def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
             step += [numbers.setdefault((true & cell_true, open_ & cell_open), len(numbers)) for cell_true, cell_open in cells]
         states.append(list(numbers))
         steps.append(step)
-    return Walk(_merged(steps, [_truth(matrix, one) for one in states[-1]], [one.size for one in classes]), 0)
+    return Walk(_merged(steps, [_truth(matrix, state) for state in states[-1]], [column.size for column in classes]), 0)
 
 
 def _cells(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
@@ -52,8 +52,8 @@ def _cells(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
     found = []
     for number in range(column.size):
         true = open_ = 0
-        for row, one in enumerate(matrix.rows):
-            cell = one.cells[place]
+        for row, matrix_row in enumerate(matrix.rows):
+            cell = matrix_row.cells[place]
             truth = TRUE if cell is None else column.truths[cell][number]
             true |= (truth == TRUE) << row
             open_ |= (truth != FALSE) << row
@@ -62,8 +62,8 @@ def _cells(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
 
 
 def _truth(matrix: Matrix, state: _Masks) -> int:
-    listed = sum(one.listed << number for number, one in enumerate(matrix.rows))
-    ruled_out = sum((not one.listed) << number for number, one in enumerate(matrix.rows))
+    listed = sum(row.listed << number for number, row in enumerate(matrix.rows))
+    ruled_out = sum((not row.listed) << number for number, row in enumerate(matrix.rows))
 
     def any_of(rows: int) -> int:
         return TRUE if state[0] & rows else UNKNOWN if state[1] & rows else FALSE

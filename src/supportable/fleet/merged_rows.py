@@ -48,9 +48,9 @@ def merge_rows(rows: Sequence[Mapping[str, Any]]) -> tuple[dict[str, Any], tuple
     return merged, tuple(disagreements)
 
 
-def _same_items(one: Mapping[str, Any], other: Mapping[str, Any], name: str) -> bool:
+def _same_items(first_row: Mapping[str, Any], other: Mapping[str, Any], name: str) -> bool:
     complete = complete_column(name)
-    return one.get(name) == other.get(name) and (one.get(complete) is True) == (other.get(complete) is True)
+    return first_row.get(name) == other.get(name) and (first_row.get(complete) is True) == (other.get(complete) is True)
 
 
 def _comparable(name: str, value: Any) -> object:

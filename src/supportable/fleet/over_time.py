@@ -90,7 +90,7 @@ _KEPT = ("surely", "failed", "unknown", "harmless")
 
 def _by_issuer(packs: Sequence[Pack]) -> Named:
     wanted = issuers_of_fleets(packs)
-    return {one.issuer: [each for each in packs if each.issuer == one.issuer] for one in packs if one.issuer in wanted}
+    return {pack.issuer: [other for other in packs if other.issuer == pack.issuer] for pack in packs if pack.issuer in wanted}
 
 
 def _says(packs: Iterable[Iterable[Pack]], named: set[str]) -> dict[str, str]:
@@ -119,7 +119,7 @@ def _course(issuer: str, made: MomentTables, days: Sequence[str], table: Any) ->
         moved = _moved(behind, before, after, counts, keys)
         if moved.moves:
             falls = moved.because.get("falls", ())
-            others = _ranked([one for kind, some in moved.because.items() if kind != "falls" for one in some])
+            others = _ranked([reason for kind, some in moved.because.items() if kind != "falls" for reason in some])
             turns.append(Turn(day=day, moves=tuple(move for move, _ in moved.moves), falls_because=falls, others_because=others))
             steps.append((day, _levels(after.states, counts)))
     return IssuerForecast(issuer, tuple(steps), tuple(turns))
@@ -154,7 +154,7 @@ def _moved(behind: changes.Behind, before: changes.SideRows, after: changes.Side
         name = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
         grouped.setdefault(name, []).append(row)
     moves = [(Move(*name, int(counts[some].sum()), str(keys[some[0]])), some) for name, some in grouped.items()]
-    moves.sort(key=lambda one: (ORDER[one[0].kind], -one[0].deployments, one[0].before, one[0].after))
+    moves.sort(key=lambda move: (ORDER[move[0].kind], -move[0].deployments, move[0].before, move[0].after))
     because: dict[str, tuple[Reason, ...]] = {}
     causes = behind.find(kept(before, rows), kept(after, rows))
     for kind in sorted({int(kinds[row]) for row in rows.tolist()}):
@@ -168,10 +168,10 @@ def _moved(behind: changes.Behind, before: changes.SideRows, after: changes.Side
 
 def _ranked(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
     joined: dict[str, Reason] = {}
-    for one in reasons:
-        known = joined.get(one.clause)
-        joined[one.clause] = one if known is None else known._replace(deployments=known.deployments + one.deployments)
-    return tuple(sorted(joined.values(), key=lambda one: (-one.deployments, one.clause)))
+    for reason in reasons:
+        known = joined.get(reason.clause)
+        joined[reason.clause] = reason if known is None else known._replace(deployments=known.deployments + reason.deployments)
+    return tuple(sorted(joined.values(), key=lambda reason: (-reason.deployments, reason.clause)))
 
 
 def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
@@ -179,10 +179,12 @@ def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[
 
     Each named pack (`PACK@REVISION`) replaces the pack in `whole` that has the same id.
     """
-    chosen = [named_pack(one) for one in named]
-    replaced = {one.id for one in chosen}
-    packs = narrowed([*(one for one in whole if one.id not in replaced), *chosen], documents)
-    return packs, ", ".join(f"{one} (revision {pack.revision})" for one, pack in zip(named, chosen, strict=True)) or "the built-in packs"
+    chosen = [named_pack(reference) for reference in named]
+    replaced = {pack.id for pack in chosen}
+    packs = narrowed([*(pack for pack in whole if pack.id not in replaced), *chosen], documents)
+    return packs, ", ".join(
+        f"{reference} (revision {pack.revision})" for reference, pack in zip(named, chosen, strict=True)
+    ) or "the built-in packs"
 
 
 ROWS_COMPARED = 1_000_000
@@ -219,16 +221,16 @@ def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> Flee
     issuers = sorted(issuers_of_fleets([pack for packs, _ in policies for pack in packs]))
     made = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
     same = (before.inventory, before.mapping) == (after.inventory, after.mapping)
-    watching = [Answering(prepare(one.packs, (), one.as_of, one.known), one.as_of, keys_max=ROWS_COMPARED) for one in (before, after)]
+    watching = [Answering(prepare(side.packs, (), side.as_of, side.known), side.as_of, keys_max=ROWS_COMPARED) for side in (before, after)]
     if same:
         pairs, reports = _one_inventory(made, before, on_progress, watching)
     else:
         pairs, reports = _two_inventories(made, before, after, on_progress, watching)
-    answers = [one.by_key(on_progress) for one in watching]
+    answers = [watcher.by_key(on_progress) for watcher in watching]
     changed = compared(answers[0], answers[1]) if answers[0] is not None and answers[1] is not None else None
     found = tuple(_difference(issuer, made[issuer], pairs.get(issuer)) for issuer in issuers)
-    named = {reason.clause for one in found for some in one.because.values() for reason in some}
-    told = [Side(where=one.inventory, packs=one.told, as_of=one.as_of, known=one.known) for one in (before, after)]
+    named = {reason.clause for difference in found for some in difference.because.values() for reason in some}
+    told = [Side(where=side.inventory, packs=side.told, as_of=side.as_of, known=side.known) for side in (before, after)]
     says = _says((packs for packs, _ in policies), named)
     return FleetDiff(before=told[0], after=told[1], issuers=found, reports=reports, says=says, changed=changed)
 
@@ -262,7 +264,7 @@ def _patterns(made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progr
     found = {issuer: Patterns(_words(tables)) for issuer, tables in made.items()}
     for batch, issuer, masks in _judged(made, fleet, on_progress, watching):
         found[issuer].add(mask_columns(masks, _KEPT), batch.column(KEY))
-    return {issuer: one.table() for issuer, one in found.items()}
+    return {issuer: collected.table() for issuer, collected in found.items()}
 
 
 def _opened(side: Compared) -> Inventory:
@@ -282,8 +284,8 @@ def _judged(
     read_by_clauses = columns_read(tables.joined.pack for tables in made.values())[0]
     for read in with_doubts(fleet):
         batch = with_derived(with_unused_topics(read, read_by_clauses))
-        for one in watching:
-            one.take(read if isinstance(one, Answering) else batch)
+        for watcher in watching:
+            watcher.take(read if isinstance(watcher, Answering) else batch)
         for issuer, judge in judges.items():
             yield batch, issuer, judge.masks(batch)
         done += batch.num_rows
@@ -315,7 +317,9 @@ def _kept_masks(
 
     from supportable.fleet.engines.snapshots import mask_columns
 
-    schemas = {issuer: pa.schema([(KEY, pa.string()), *((name, pa.uint64()) for name in _words(one))]) for issuer, one in made.items()}
+    schemas = {
+        issuer: pa.schema([(KEY, pa.string()), *((name, pa.uint64()) for name in _words(compiled))]) for issuer, compiled in made.items()
+    }
     paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(made)}
     writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in made}
     for batch, issuer, masks in _judged(made, fleet, on_progress, [watching]):
@@ -367,7 +371,7 @@ def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
         for states, number in owed.items():
             if states not in known:
                 known[states] = shares(dict(zip(MIXES, states, strict=True)))
-            total = [one + number * share for one, share in zip(total, known[states], strict=True)]
+            total = [subtotal + number * share for subtotal, share in zip(total, known[states], strict=True)]
         changes.append(Shift(move, Shares(*total)))
     return IssuerDiff(
         issuer=issuer,

@@ -70,14 +70,14 @@ def _planned(
         counted, kind_of = _sorted_rows(fleet, judging, known, answering, passing if writer is not None else None, on_progress)
         answers = answering.answers(on_progress) if answering is not None else []
         plans = _plans(planning, known, {number: answers[kind] for number, kind in kind_of.items()} if answers else {}, on_progress)
-        found = [Configuration(*one) for one in zip(plans, known.counts, known.keys, known.groups, strict=True)]
+        found = [Configuration(*parts) for parts in zip(plans, known.counts, known.keys, known.groups, strict=True)]
         told = WeighedPlans(found, model)
         if writer is not None:
             on_progress("writing the rows")
             for _, rows in passing.read():
                 writer.write(_finished(rows, plans, answers, asked.as_of))
-        says = {one.clause.id: one.clause.says for one in ground.requirements}
-        standings = {one: counted[one] for one in STANDINGS}
+        says = {requirement.clause.id: requirement.clause.says for requirement in ground.requirements}
+        standings = {standing: counted[standing] for standing in STANDINGS}
         outcomes, deployments = told.outcomes(weighed=False), told.outcomes(weighed=True)
         return FleetPlanned(
             where=asked.inventory,
@@ -96,12 +96,12 @@ def _planned(
             known=asked.known,
             until=planning.until,
             named=wish.issuers,
-            first=tallied((one.plan.first, one.deployments) for one in found),
+            first=tallied((configuration.plan.first, configuration.deployments) for configuration in found),
             jobs=jobs_of(found),
-            lasting=sum(one.deployments for one in found if one.plan.outcome == NOTHING_TO_DO),
-            asks=tallied((one.plan.asks, one.deployments) for one in found),
-            short=tallied((one.plan.short, one.deployments) for one in found),
-            offers=tallied((one.plan.offers, one.deployments) for one in found),
+            lasting=sum(configuration.deployments for configuration in found if configuration.plan.outcome == NOTHING_TO_DO),
+            asks=tallied((configuration.plan.asks, configuration.deployments) for configuration in found),
+            short=tallied((configuration.plan.short, configuration.deployments) for configuration in found),
+            offers=tallied((configuration.plan.offers, configuration.deployments) for configuration in found),
             answers=answering.found() if answering is not None else None,
             plans=tuple(plans),
             waiting=waiting_of(found),

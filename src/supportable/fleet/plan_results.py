@@ -123,14 +123,16 @@ class WeighedPlans:
     def __init__(self, found: Sequence[Configuration], model: Model) -> None:
         self.found, self.model = found, model
         self.lifting = Lifting(
-            Liftable(one.deployments, one.plan.cost, (frozenset(one.plan.way.changes),)) for one in found if one.plan.way is not None
+            Liftable(configuration.deployments, configuration.plan.cost, (frozenset(configuration.plan.way.changes),))
+            for configuration in found
+            if configuration.plan.way is not None
         )
         self.rounds = self.lifting.rounds()
         self.lifted_in: dict[int, int] = {}
         self.chosen: dict[int, FleetWay] = {}
         done: set[Change] = set()
-        for at, one in enumerate(self.rounds):
-            done.update(one.changes)
+        for at, step in enumerate(self.rounds):
+            done.update(step.changes)
             for number, configuration in enumerate(found):
                 way = configuration.plan.way
                 if way is not None and number not in self.chosen and done.issuperset(way.changes):
@@ -139,13 +141,13 @@ class WeighedPlans:
     def outcomes(self, weighed: bool) -> dict[str, int]:
         """Count configurations by outcome, or deployments if `weighed`."""
         counted = Counter[str]()
-        for one in self.found:
-            counted[one.plan.outcome] += one.deployments if weighed else 1
-        return {one: counted[one] for one in OUTCOMES}
+        for configuration in self.found:
+            counted[configuration.plan.outcome] += configuration.deployments if weighed else 1
+        return {outcome: counted[outcome] for outcome in OUTCOMES}
 
     def lifts(self) -> tuple[Lift, ...]:
         """Return the greedy order of changes, each with its reasons."""
-        return tuple(Lift(one, tuple(self._told(at, change) for change in one.changes)) for at, one in enumerate(self.rounds))
+        return tuple(Lift(step, tuple(self._told(at, change) for change in step.changes)) for at, step in enumerate(self.rounds))
 
     def _told(self, at: int, change: Change) -> ChangeReport:
         deployments, turns_out, clauses = 0, Counter[Value | _Absent](), Counter[str]()
@@ -164,7 +166,7 @@ class WeighedPlans:
                     if slot[0] in move.resets:
                         comes.setdefault(slot[0], Counter())[way.choice[slot]] += count
         with_it = tuple((field, _ranked(values)) for field, values in sorted(comes.items()))
-        named = tuple(sorted(clauses.items(), key=lambda one: (-one[1], one[0])))
+        named = tuple(sorted(clauses.items(), key=lambda clause: (-clause[1], clause[0])))
         return ChangeReport(
             change=change,
             does=move.does if move is not None else "",
@@ -176,18 +178,18 @@ class WeighedPlans:
 
     def alone(self) -> tuple[WaySet, ...]:
         """Return each set of changes that lifts by itself."""
-        return tuple(WaySet(*one) for one in self.lifting.alone())
+        return tuple(WaySet(*entry) for entry in self.lifting.alone())
 
     def blocked(self) -> tuple[Blocked, ...]:
         """Return the clauses that make a plan impossible, most deployments first."""
         found: dict[object, Blocked] = {}
-        for one in self.found:
-            if one.plan.outcome == "no way":
-                clauses, walls = one.plan.core, one.plan.walls
-                before = found.get((clauses, walls), Blocked(clauses=clauses, deployments=0, key=one.keys[0], walls=walls))
-                found[clauses, walls] = before._replace(deployments=before.deployments + one.deployments)
-        return tuple(sorted(found.values(), key=lambda one: (-one.deployments, one.clauses)))
+        for configuration in self.found:
+            if configuration.plan.outcome == "no way":
+                clauses, walls = configuration.plan.core, configuration.plan.walls
+                before = found.get((clauses, walls), Blocked(clauses=clauses, deployments=0, key=configuration.keys[0], walls=walls))
+                found[clauses, walls] = before._replace(deployments=before.deployments + configuration.deployments)
+        return tuple(sorted(found.values(), key=lambda blocker: (-blocker.deployments, blocker.clauses)))
 
 
 def _ranked(counted: Counter[Value | _Absent]) -> Valued:
-    return tuple(sorted(counted.items(), key=lambda one: (-one[1], str(one[0]))))
+    return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], str(entry[0]))))

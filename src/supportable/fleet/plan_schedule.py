@@ -40,14 +40,14 @@ class Job(NamedTuple):
 def jobs_of(found: Iterable[Configuration]) -> tuple[Job, ...]:
     """Return the work in the order in which it is due."""
     alike: dict[object, list[tuple[Task, Configuration]]] = {}
-    for one in found:
-        for task in one.plan.tasks:
-            alike.setdefault((task.by, tuple(step.title for step in task.steps)), []).append((task, one))
+    for configuration in found:
+        for task in configuration.plan.tasks:
+            alike.setdefault((task.by, tuple(step.title for step in task.steps)), []).append((task, configuration))
 
     def urgency(pairs: Sequence[tuple[Task, Configuration]]) -> tuple[str, int, int, int]:
         by = pairs[0][0].by
-        worst = 0 if by else min(STATUSES.index(one.plan.status) for _, one in pairs)
-        return by or "", worst, -sum(one.deployments for _, one in pairs), pairs[0][0].hours
+        worst = 0 if by else min(STATUSES.index(configuration.plan.status) for _, configuration in pairs)
+        return by or "", worst, -sum(configuration.deployments for _, configuration in pairs), pairs[0][0].hours
 
     return tuple(map(_job, sorted(alike.values(), key=urgency)))
 
@@ -58,19 +58,23 @@ def _job(pairs: Sequence[tuple[Task, Configuration]]) -> Job:
         by=first.by,
         steps=tuple(dict.fromkeys(step.title for step in first.steps)),
         how=tuple(dict.fromkeys(step.how for task, _ in pairs for step in task.steps if step.how)),
-        why=tallied((task.why, one.deployments) for task, one in pairs),
-        deployments=sum(one.deployments for _, one in pairs),
-        keys=tuple(sorted(key for _, one in pairs for key in one.keys)[:KEYS_MAX]),
-        groups=tallied(((name,), count) for _, one in pairs for name, count in one.groups.items()),
-        hours=sum(task.hours * one.deployments for task, one in pairs),
+        why=tallied((task.why, configuration.deployments) for task, configuration in pairs),
+        deployments=sum(configuration.deployments for _, configuration in pairs),
+        keys=tuple(sorted(key for _, configuration in pairs for key in configuration.keys)[:KEYS_MAX]),
+        groups=tallied(((name,), count) for _, configuration in pairs for name, count in configuration.groups.items()),
+        hours=sum(task.hours * configuration.deployments for task, configuration in pairs),
     )
 
 
 def waiting_of(found: Sequence[Configuration]) -> tuple[tuple[str, int, str], ...]:
     """Return the problems whose plan depends on an open question, with a count and an example key, largest first."""
-    waiting = [(" ".join(dict.fromkeys(one.plan.waiting)), one) for one in found if one.plan.waiting]
-    keys = {text: one.keys[0] for text, one in reversed(waiting)}
-    return tuple((text, count, keys[text]) for text, count in tallied(((text,), one.deployments) for text, one in waiting))
+    waiting = [
+        (" ".join(dict.fromkeys(configuration.plan.waiting)), configuration) for configuration in found if configuration.plan.waiting
+    ]
+    keys = {text: configuration.keys[0] for text, configuration in reversed(waiting)}
+    return tuple(
+        (text, count, keys[text]) for text, count in tallied(((text,), configuration.deployments) for text, configuration in waiting)
+    )
 
 
 def tallied(texts: Iterable[tuple[Iterable[str], int]]) -> Groups:

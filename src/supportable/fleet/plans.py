@@ -68,7 +68,7 @@ def counted_of(planned: Planned) -> ConfigurationPlan:
     plan, advice, said = planned.plan, planned.advice, said_of(planned)
     assert advice is not None
     outcome = _outcome(planned)
-    asks = [*(f"Ask the vendor: {one}" for one in said.ask), *(printable(one.text) for one in said.questions[:1])]
+    asks = [*(f"Ask the vendor: {question}" for question in said.ask), *(printable(question.text) for question in said.questions[:1])]
     last = advice.last
     short = last.until if last.until and last.until < planned.until and (plan.ways or plan.met) else None
     return ConfigurationPlan(
@@ -78,13 +78,13 @@ def counted_of(planned: Planned) -> ConfigurationPlan:
         cost=plan.ways[0].cost if plan.ways else 0,
         proven=outcome in ("proven", "no way"),
         tasks=tuple(_tasks(planned, said)),
-        core=tuple(one.requirement.clause.id for one in plan.core),
-        walls=tuple(" ".join(one).strip() for one in said.walls),
-        first=tuple(one.field for one in plan.first),
+        core=tuple(blocker.requirement.clause.id for blocker in plan.core),
+        walls=tuple(" ".join(wall).strip() for wall in said.walls),
+        first=tuple(fact.field for fact in plan.first),
         asks=tuple(asks) if outcome != NOBODY_SPEAKS else (),
         offers=tuple(map(offer_words, advice.offers)),
         short=(printable(f"{day_in_words(short)}: {last.ends}."),) if short else (),
-        waiting=tuple(printable(one.text) for one in advice.before.findings) if outcome == "not known" else (),
+        waiting=tuple(printable(finding.text) for finding in advice.before.findings) if outcome == "not known" else (),
     )
 
 
@@ -96,7 +96,7 @@ def _outcome(planned: Planned) -> str:
         return "not known"
     if plan.met:
         return NOTHING_TO_DO
-    if not any(one.applies for one in plan.now):
+    if not any(verdict.applies for verdict in plan.now):
         return NOBODY_SPEAKS
     return "no way" if plan.proven else "not found"
 
@@ -106,23 +106,23 @@ def _tasks(planned: Planned, said: SaidPlan) -> Iterator[Task]:
     nodes = len(planned.plan.deployment.listing("nodes").items)
     # The plan for a single machine includes a hypothetical extra node, which adds no work.
     machine = planned.advice.machine
-    matters = tuple(dict.fromkeys(printable(one.text) for one in planned.advice.before.findings))
+    matters = tuple(dict.fromkeys(printable(finding.text) for finding in planned.advice.before.findings))
     for phase, told in zip(planned.advice.phases, said.phases, strict=True):
         when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
         yield Task(
             by=phase.by,
             why=matters if phase.by is None else (f"{sentence(printable(phase.because))}{when}.",),
             steps=told.steps,
-            hours=sum(one.price.effort * ((len(one.step.items) or nodes) if one.each and not machine else 1) for one in phase.steps),
+            hours=sum(step.price.effort * ((len(step.step.items) or nodes) if step.each and not machine else 1) for step in phase.steps),
         )
 
 
 def _way(way: Way) -> FleetWay:
     changes: dict[Change, tuple[FactRef, ...]] = {}
     clauses: dict[Change, tuple[str, ...]] = {}
-    for step in (one for one in way.steps if one.kind != "choose"):
+    for step in (step for step in way.steps if step.kind != "choose"):
         change = Change(step.kind, step.field, step.values[0] if step.kind == "change" else None)
         changes[change] = (*changes.get(change, ()), *slots_of(step))
-        clauses[change] = (*clauses.get(change, ()), *(one.clause.id for one in step.needed))
+        clauses[change] = (*clauses.get(change, ()), *(requirement.clause.id for requirement in step.needed))
     comes = tuple(slot for step in way.steps if step.kind == "choose" for slot in slots_of(step))
     return FleetWay(changes=changes, clauses=clauses, choice=way.choice, comes=comes)

@@ -71,7 +71,7 @@ class FleetCheck(NamedTuple):
     @property
     def standing(self) -> str:
         """`met` if every covered deployment is fully supported; otherwise `not met`, `undecided` or `nothing`."""
-        counted = {level: sum(one.levels.get(level, 0) for one in self.issuers) for level in LEVELS}
+        counted = {level: sum(issuer.levels.get(level, 0) for issuer in self.issuers) for level in LEVELS}
         if counted["limited"] or counted["unsupported"]:
             return "not met"
         if counted["undecided"]:

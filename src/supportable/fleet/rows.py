@@ -58,7 +58,13 @@ def topics_among(columns: Iterable[str]) -> list[str]:
 
 def fields_bought(packs: Iterable[Pack]) -> set[str]:
     """Return the fields that record whether an offer was bought. Answers read them; verdicts do not."""
-    return {name for pack in packs for one in pack.clauses if one.offer is not None for name in fields_in(one.offer.bought, pack.matrices)}
+    return {
+        name
+        for pack in packs
+        for clause in pack.clauses
+        if clause.offer is not None
+        for name in fields_in(clause.offer.bought, pack.matrices)
+    }
 
 
 def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> Deployment:
@@ -85,7 +91,7 @@ def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> 
     if systems := [mark.partition("=")[2].replace("_", " ") for mark in (row.get(DOUBTS) or "").split() if "=" in mark]:
         doubts.setdefault("nodes", {})[SYSTEM] = Unknown(f"the inventory names {', '.join(systems)}", (source or Source("inventory"),))
     listings = {
-        name: listing._replace(items=tuple(one._replace(facts={**doubts.get(name, {}), **one.facts}) for one in listing.items))
+        name: listing._replace(items=tuple(item._replace(facts={**doubts.get(name, {}), **item.facts}) for item in listing.items))
         for name, listing in deployment.listings.items()
     }
     return deployment_of(deployment.name, {**doubts.get(None, {}), **deployment.facts}, listings) if doubts else deployment

@@ -79,7 +79,7 @@ def pack_query(pack: Pack, dialect: Dialect, source: str, columns: Columns | Non
         new = _words(conditions, codes)
         for rank, members in _by_rank(pack, [clause for clause, _, _ in chunk], codes).items():
             new += [(f"low {rank}", partial(_least, conditions, members)), (f"high {rank}", partial(_greatest, conditions, members))]
-        new.append(("applies", partial(_surely, conditions, [one for clause, one, _ in chunk if clause.kind == "requirement"])))
+        new.append(("applies", partial(_surely, conditions, [applies for clause, applies, _ in chunk if clause.kind == "requirement"])))
         for (what, _), name in zip(new, stages.add(new), strict=True):
             (words if what == "word" else folded.setdefault(what, [])).append(name)
     return stages.query(source, _results(conditions, folded, words, len(pack.tiers)))
@@ -105,7 +105,7 @@ def condition_query(
 ) -> str:
     """Return the query that gives the key of each row and the truth (0, 1, 2) of each condition as `truth_0`, `truth_1`, ..."""
     known: dict[Condition, Condition] = {}
-    roots = [shared(one, known) for one in asked]
+    roots = [shared(condition, known) for condition in asked]
     conditions = Conditions(roots, tuple(matrices), dialect, columns or all_columns())
     stages = _Stages(conditions)
     truths = [(f"truth_{number}", partial(conditions.truth, root)) for number, root in enumerate(roots)]
@@ -181,7 +181,7 @@ def _results(conditions: Conditions, folded: dict[str, list[str]], words: list[s
         ("worst", partial(rank, "{low} <= 1")),
         # Only "unknown but harmless" has a greater code than "not applicable", so the maximum reveals it.
         ("worst_literal", partial(rank, f"{{low}} <= 1 OR {{high}} = {_HARMLESS}")),
-        ("outcomes", lambda: conditions.dialect.list_of([conditions.read(one) for one in words])),
+        ("outcomes", lambda: conditions.dialect.list_of([conditions.read(word) for word in words])),
     ]
 
 

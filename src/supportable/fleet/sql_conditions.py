@@ -94,12 +94,12 @@ class Conditions:
     def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], dialect: Dialect, columns: HasColumns) -> None:
         self.dialect = dialect
         self.columns = columns
-        self.matrices = {one.id: one for one in matrices}
+        self.matrices = {matrix.id: matrix for matrix in matrices}
         self.classes = classes_read(_distinct(roots), self.matrices)
         self.places = self._places()
         self.versions: dict[str, str] = {}
-        self.codes = {field: f"f{number}" for number, field in enumerate(one for one in self.classes if FIELDS[one].listing is None)}
-        self.listings = {one: number for number, one in enumerate(_listings(roots))}
+        self.codes = {field: f"f{number}" for number, field in enumerate(name for name in self.classes if FIELDS[name].listing is None)}
+        self.listings = {listing: number for number, listing in enumerate(_listings(roots))}
         self.named: dict[Condition, str] = {}
         self._reads: dict[str, None] = {}
         self.levels: list[list[Condition]] = []
@@ -134,7 +134,9 @@ class Conditions:
             second[f"w{number}"] = partial(self._complete, listing)
             if listing in self.columns.whole and any(FIELDS[field].listing == listing for field in self.places):
                 second[f"p{number}"] = partial(self._packed, listing)
-        later: list[dict[str, Column]] = [{self.named[one]: partial(self._write, one, None) for one in level} for level in self.levels]
+        later: list[dict[str, Column]] = [
+            {self.named[condition]: partial(self._write, condition, None) for condition in level} for level in self.levels
+        ]
         return [first, second, *later]
 
     # Layout and planning
@@ -167,7 +169,10 @@ class Conditions:
         order: dict[Condition, tuple[int, int]] = {}
         for condition in distinct:
             below = [order[part] for part in _parts(condition)]
-            level, depth = max((one[0] for one in below), default=0), max((one[1] for one in below if one), default=0) + 1
+            level, depth = (
+                max((position[0] for position in below), default=0),
+                max((position[1] for position in below if position), default=0) + 1,
+            )
             if (
                 not isinstance(condition, (Is, Order, Present, Always))
                 and self._is_whole(condition)
@@ -197,7 +202,7 @@ class Conditions:
     def _whole_parts(self, condition: Condition) -> list[Condition]:
         if self._is_whole(condition):
             return [condition]
-        return [one for part in _parts(condition) for one in self._whole_parts(part)]
+        return [inner for part in _parts(condition) for inner in self._whole_parts(part)]
 
     # Class codes of values
 
@@ -223,7 +228,7 @@ class Conditions:
         bounds: list[tuple[str, int]] = []
         if value is not None:
             # One test per value, because DuckDB turns longer IN lists into joins.
-            tests = [(f"{value} = {self._literal(one)}", number) for one, number in classes.named.items()]
+            tests = [(f"{value} = {self._literal(known)}", number) for known, number in classes.named.items()]
             bounds = [(f"{order} {'<=' if equal else '<'} {self._literal(bound)}", number) for bound, equal, number in classes.below]
         rest = [(f"{order} IS NOT NULL", classes.other)] if bounds and value != order else []
         rest += [(f"{value} IS NOT NULL", classes.unordered)] if value is not None else []
@@ -257,7 +262,7 @@ class Conditions:
         if own != listing or field not in self.places:
             return str(UNKNOWN_CLASS)
         place = self.places[field]
-        single = all(one.word == 0 for name, one in self.places.items() if FIELDS[name].listing == own)
+        single = all(place.word == 0 for name, place in self.places.items() if FIELDS[name].listing == own)
         word = "item" if single else self.dialect.member("item", f"w{place.word}")
         return self.dialect.shifted(word, str(place.first), (1 << place.bits) - 1)
 

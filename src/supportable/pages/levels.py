@@ -78,4 +78,4 @@ class Cut(NamedTuple):
 def largest(groups: Sequence[Group], at_most: int = GROUPS_SHOWN) -> Cut:
     """Keep the first `at_most` groups, which must be sorted largest first, and sum the rest."""
     others = groups[at_most:]
-    return Cut(tuple(groups[:at_most]), len(others), added_up(one.levels for one in others))
+    return Cut(tuple(groups[:at_most]), len(others), added_up(group.levels for group in others))

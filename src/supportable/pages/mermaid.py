@@ -29,11 +29,11 @@ def label(lines: Iterable[str]) -> str:
     >>> label(['a "b"', "100%"])
     '"a #34;b#34;<br/>#8203;100#37;"'
     """
-    return '"' + "<br/>".join(_line(one) for one in lines) + '"'
+    return '"' + "<br/>".join(_line(line) for line in lines) + '"'
 
 
 def _line(text: str) -> str:
     """Escape everything that Mermaid or Markdown would interpret, including a leading list marker."""
     shown = printable(text) if len(text) <= _LONGEST else printable(text[:_LONGEST]) + " ..."
-    safe = _SAFE.sub(lambda one: f"#{ord(one.group())};", shown.replace(";", "\0")).replace("#0;", "#59;")
+    safe = _SAFE.sub(lambda match: f"#{ord(match.group())};", shown.replace(";", "\0")).replace("#0;", "#59;")
     return safe if safe[:1].isalpha() or safe[:1] == "#" else f"#8203;{safe}"

@@ -68,7 +68,7 @@ def on_spark(spark, tmp_path_factory) -> Judge:
         pq.write_table(table, file)
         rows = judge_frame(spark, spark.read.parquet(str(file)), pack).collect()
         batch = pa.RecordBatch.from_pylist([row.asDict() for row in rows])
-        return {one.key: one.outcomes for one in results_of([batch], pack)}
+        return {result.key: result.outcomes for result in results_of([batch], pack)}
 
     return judge
 
@@ -79,7 +79,7 @@ def on_duckdb() -> Judge:
 
     def judge(table: pa.Table, pack: Pack) -> dict[str, Outcomes]:
         with duckdb.judging(table, pack) as batches:
-            return {one.key: one.outcomes for one in results_of(batches, pack)}
+            return {result.key: result.outcomes for result in results_of(batches, pack)}
 
     return judge
 

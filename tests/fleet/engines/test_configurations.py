@@ -25,15 +25,15 @@ GENERATED = schema_of([every_construct()])
 def twins(fleet: list[Deployment]) -> list[Deployment]:
     """Each deployment, and the same with its items the other way round and called otherwise; each with a key of its own."""
     turned = [
-        one._replace(
+        deployment._replace(
             listings={
                 name: listing._replace(items=tuple(item._replace(name=f"other {at}") for at, item in enumerate(reversed(listing.items))))
-                for name, listing in one.listings.items()
+                for name, listing in deployment.listings.items()
             }
         )
-        for one in fleet
+        for deployment in fleet
     ]
-    return [one._replace(name=f"d{at}") for at, one in enumerate([*fleet, *turned])]
+    return [deployment._replace(name=f"d{at}") for at, deployment in enumerate([*fleet, *turned])]
 
 
 def judged(pack, fleet, level, named):
@@ -56,7 +56,7 @@ def test_rows_of_one_configuration_have_plans_of_the_same_cost(pack, found, leve
     """A row is at the level exactly if nothing is in its way; planning it alone costs what planning its configuration does."""
     fleet = twins(found)
     known, ground, rows = judged(pack, fleet, level, (pack.issuer,) if named else ())
-    plans = [cheapest(ground, one) for one in known.deployments]
+    plans = [cheapest(ground, deployment) for deployment in known.deployments]
 
     assert sum(known.counts) == len([row for row in rows if row["configuration"] is not None])
     for deployment, row in zip(fleet, rows, strict=True):
@@ -74,6 +74,6 @@ def test_items_have_no_order(pack, found):
     *_, rows = judged(pack, twins(found), Level.FULL, ())
     half = len(found)
 
-    compares = any(one in repr(pack.clauses) for one in ("Same(",))
+    compares = any(marker in repr(pack.clauses) for marker in ("Same(",))
     # Items that differ only in what is compared may stay apart (`fleet/engines/configurations.py`).
     assert compares or [row["configuration"] for row in rows[:half]] == [row["configuration"] for row in rows[half:]]

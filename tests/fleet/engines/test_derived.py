@@ -60,7 +60,7 @@ def _said(row):
 def test_derived_columns_match_the_derived_facts_of_each_deployment(seed):
     """Each derived row equals the row of its derived deployment, including contradictions."""
     fleet = _fleet(seed, 700)
-    batch = pa.RecordBatch.from_pylist([row_of(one) for one in fleet], schema_of())
+    batch = pa.RecordBatch.from_pylist([row_of(deployment) for deployment in fleet], schema_of())
     expected = [_said(row_of(derive(deployment_of_row(row)))) for row in batch.to_pylist()]
 
     found = [_said(row) for row in with_derived(batch).to_pylist()]
@@ -81,9 +81,9 @@ def test_the_derived_schema_depends_only_on_the_input_schema():
     group = {"key": "a", "workload.topology": "database-availability-group", "nodes": [{"name": "x", "nodes.virtual": False}]}
     batches = [pa.RecordBatch.from_pylist(rows, schema) for rows in ([group], [{"key": "b"}], [])]
 
-    made = [with_derived(one) for one in batches]
+    made = [with_derived(batch) for batch in batches]
 
-    assert {one.schema for one in made} == {derived_schema(schema)}
+    assert {result.schema for result in made} == {derived_schema(schema)}
     assert made[0].to_pylist()[0]["cluster.service"] == "mscs"
     assert made[0].to_pylist()[0]["nodes"][0]["nodes.hypervisor|absent"] is True
     assert made[1].to_pylist()[0]["nodes"] is None

@@ -34,7 +34,7 @@ def test_every_source_gives_the_same(tmp_path):
 
     assert expected.column("key").to_pylist() == TABLE.column("key").to_pylist()
     assert expected.schema.names == RESULTS.names
-    assert [str(one) for one in expected.schema.types] == [str(one).replace("item", "l") for one in RESULTS.types]
+    assert [str(kind) for kind in expected.schema.types] == [str(kind).replace("item", "l") for kind in RESULTS.types]
     for source in (file, str(tmp_path / "*.parquet"), [file], TABLE.to_reader(), duckdb.connect().from_arrow(TABLE)):
         assert judge_table(source, SMALL).equals(expected)
 
@@ -104,7 +104,7 @@ def test_a_result_is_written_whole_or_not_at_all(tmp_path):
 
 def test_a_thousand_clauses_are_one_query():
     """The query grows with the clauses and no faster, no line of it is wide without bound, and it runs."""
-    parts = [Is("cluster.service", (one,)) for one in ("mscs", "pacemaker")] + [Is("workload.release", ("2007",))]
+    parts = [Is("cluster.service", (service,)) for service in ("mscs", "pacemaker")] + [Is("workload.release", ("2007",))]
     shared = All((parts[2], Order("workload.service_pack", "at_least", 1)))
 
     def pack(number):

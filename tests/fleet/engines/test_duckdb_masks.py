@@ -43,7 +43,7 @@ def differing(packs_of_one: list[Pack], batch: pa.RecordBatch) -> list[str]:
 def test_every_construct_has_the_same_masks(fleet):
     """Every construct, kind of field and operator, over odd rows and drawn ones, several words of clauses wide."""
     pack = every_construct()
-    every = pack._replace(clauses=tuple(one._replace(kind="requirement", caps=one.caps or "middle") for one in pack.clauses))
+    every = pack._replace(clauses=tuple(clause._replace(kind="requirement", caps=clause.caps or "middle") for clause in pack.clauses))
 
     assert len(every.clauses) > 128
     assert differing([every], batch_of(table_of(fleet))) == []
@@ -61,8 +61,8 @@ def test_generated_packs_have_the_same_masks(fleet):
 def test_the_shipped_packs_have_the_same_masks():
     """All packs of each issuer, joined, over random deployments of all fields; a batch that is one row, and none."""
     by_issuer: dict[str, list[Pack]] = {}
-    for one in prepare(shipped_packs(), (), "2026-11-25", "2026-11-25"):
-        by_issuer.setdefault(one.pack.issuer, []).append(one.pack)
+    for compiled in prepare(shipped_packs(), (), "2026-11-25", "2026-11-25"):
+        by_issuer.setdefault(compiled.pack.issuer, []).append(compiled.pack)
     batch = batch_of(table_of(sample_of_all_fields(), schema_of()))
 
     assert len(by_issuer) > 0
@@ -74,7 +74,7 @@ def test_the_shipped_packs_have_the_same_masks():
 def test_many_rows_keep_their_order():
     """Rows of several row groups, judged by several threads, come back in the order in which they went in."""
     pack = every_construct()
-    pack = pack._replace(clauses=tuple(one._replace(kind="requirement", caps="worst") for one in pack.clauses[:25]))
+    pack = pack._replace(clauses=tuple(clause._replace(kind="requirement", caps="worst") for clause in pack.clauses[:25]))
     many = pa.concat_tables([table_of(sample_of_all_fields(), schema_of([pack]))] * 350)
 
     assert differing([pack], batch_of(many)) == []
@@ -86,7 +86,7 @@ def test_regrouping_keeps_rows_and_order():
 
     found = list(regrouped(batches, 25))
 
-    assert [one.num_rows for one in found] == [30, 30, 30, 10]
+    assert [batch.num_rows for batch in found] == [30, 30, 30, 10]
     assert pa.Table.from_batches(found).equals(pa.Table.from_batches(batches).combine_chunks())
     assert list(regrouped([])) == []
 

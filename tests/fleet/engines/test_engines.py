@@ -47,7 +47,7 @@ def inventory(tmp_path_factory) -> tuple[Path, Path]:
         rows = csv.writer(stream)
         rows.writerow(["cluster", "customer", "nodes", "host", "product", "os", "service", "listed"])
         for number in range(70):
-            whole = [made.choice(one) for one in (PRODUCTS, ["MSCS", "Veritas Cluster Server", ""], ["yes", "parts", ""])]
+            whole = [made.choice(choices) for choices in (PRODUCTS, ["MSCS", "Veritas Cluster Server", ""], ["yes", "parts", ""])]
             key, nodes = 'c"7", odd' if number == 7 else f"c{number}", made.randint(1, 3)
             for node in range(nodes):
                 rows.writerow([key, f"customer {number % 2}", nodes, f"n{node}", whole[0], made.choice(SYSTEMS), whole[1], whole[2]])
@@ -70,7 +70,7 @@ def expected(asked, tmp_path_factory) -> tuple[Path, str]:
 
 def rows_of(path: Path) -> list[dict]:
     """The rows of a table, or of a folder of tables, by key and issuer."""
-    files = sorted(one for one in path.iterdir() if one.name.startswith("part-")) if path.is_dir() else [path]
+    files = sorted(path for path in path.iterdir() if path.name.startswith("part-")) if path.is_dir() else [path]
     rows = []
     for file in files:
         if path.suffix == ".parquet":
@@ -95,7 +95,7 @@ def run(*arguments: object, **environment: str) -> subprocess.CompletedProcess[s
 
 def in_a_sentence(done: subprocess.CompletedProcess[str], part: str) -> bool:
     lines = done.stderr.splitlines()
-    return done.returncode in (1, 2) and part in done.stderr and len(lines) <= 2 and all(one.startswith("hint: ") for one in lines[1:])
+    return done.returncode in (1, 2) and part in done.stderr and len(lines) <= 2 and all(line.startswith("hint: ") for line in lines[1:])
 
 
 def test_the_command_gives_the_same_with_every_engine(inventory, expected, command, connect_address, tmp_path):
@@ -130,7 +130,7 @@ def test_the_command_gives_the_same_with_every_engine(inventory, expected, comma
         assert done.stdout == expected[1], name
         wanted = rows_of(expected[0])
         assert rows_of(tmp_path / name) == (as_csv(wanted) if name.endswith(".csv") else wanted), name
-    assert sorted(one.name for one in tmp_path.iterdir()) == sorted(ways)
+    assert sorted(path.name for path in tmp_path.iterdir()) == sorted(ways)
 
 
 def test_spark_answers_as_the_embedded_engine_does(asked, spark):
@@ -141,7 +141,7 @@ def test_spark_answers_as_the_embedded_engine_does(asked, spark):
 
     assert here.answers is not None and sum(here.answers.statuses.values()) == 70
     assert (there.answers, there.ended, there.losses) == (here.answers, here.ended, here.losses)
-    assert [one.levels for one in there.issuers] == [one.levels for one in here.issuers]
+    assert [issuer.levels for issuer in there.issuers] == [issuer.levels for issuer in here.issuers]
 
 
 def test_an_inventory_that_only_spark_reads_is_answered(asked, spark, connect_address, tmp_path):
@@ -196,7 +196,7 @@ def test_groups_and_formats_of_spark_are_those_of_one_machine(asked, expected, s
         assert rows_of(out) == (as_csv(wanted) if out.suffix == ".csv" else wanted)
         assert found == on_one
     assert seen == [70, 70]
-    assert {one.value for one in found.issuers[0].groups["customer"]} == {"customer 0", "customer 1"}
+    assert {group.value for group in found.issuers[0].groups["customer"]} == {"customer 0", "customer 1"}
 
 
 @pytest.fixture(scope="module")
@@ -263,7 +263,7 @@ def test_an_existing_output_is_not_overwritten(asked, spark, connect_address, in
     )
 
     assert in_a_sentence(done, "there already"), done.stderr
-    assert [one.name for one in tmp_path.rglob("*")] == ["out.parquet", "mine.txt"]
+    assert [path.name for path in tmp_path.rglob("*")] == ["out.parquet", "mine.txt"]
 
 
 @pytest.mark.parametrize(
@@ -286,7 +286,7 @@ def test_an_unavailable_spark_is_reported_in_one_sentence(arguments, environment
     """Missing Java, a refused connection and an unknown engine each give an error and a hint, with no Java stack trace."""
     # A command that gets as far as a session would take that of the tests, and end it.
     start = run if environment or "-o" in arguments else partial(command, "fleet", "check")
-    done = start(inventory[0], "--mapping", inventory[1], *(one.format(nobody) for one in arguments), **environment)
+    done = start(inventory[0], "--mapping", inventory[1], *(argument.format(nobody) for argument in arguments), **environment)
 
     assert in_a_sentence(done, part), done.stderr
 
@@ -317,7 +317,7 @@ def test_the_normal_form_is_written_whole_or_not_at_all(inventory, command, tmp_
         done = command("fleet", "normalise", table, "--mapping", *arguments)
         assert done.returncode in (1, 2) and "Traceback" not in done.stderr, done.stderr
 
-    assert sorted(one.name for one in tmp_path.iterdir()) == ["normal.parquet", "wrong.yaml"]
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["normal.parquet", "wrong.yaml"]
     assert pq.read_table(tmp_path / "normal.parquet").num_rows == 70
 
 

@@ -27,10 +27,10 @@ def _judged(pack, fleet):
 def test_single_deciding_facts_match_the_search_for_each_row(pack, fleet):
     """Each field decides as many rows by itself as the individual searches report."""
     compiled, judging, _ = _judged(pack, fleet)
-    undecided = [one for one in fleet if (found := judge(one, [compiled])[0]).applies and not found.decided]
+    undecided = [deployment for deployment in fleet if (found := judge(deployment, [compiled])[0]).applies and not found.decided]
     expected: Counter[str] = Counter()
-    for one in undecided:
-        search = search_for(one, [compiled])
+    for deployment in undecided:
+        search = search_for(deployment, [compiled])
         # That there is any item at all can settle everything; then no field is what decides.
         if not search.decides(()):
             expected.update({field for field, _ in search.unknown if search.decides_alone(field)})
@@ -46,7 +46,7 @@ def test_rows_of_one_pattern_are_decided_by_the_same_facts(pack, fleet):
     """What is found for one row of a pattern, with the items called as in another, is what the search for that other finds."""
     compiled, judging, rows = _judged(pack, fleet)
     found = judging.undecided.search(100)
-    numbers = np.concatenate([one.column("pattern").to_numpy() for one in rows])
+    numbers = np.concatenate([row.column("pattern").to_numpy() for row in rows])
     table = table_of(fleet, schema_of([pack])).to_pylist()
     for number, deployment, row in zip(numbers.tolist(), fleet, table, strict=True):
         verdict = judge(deployment, [compiled])[0]
@@ -67,7 +67,7 @@ def test_patterns_beyond_the_limit_are_counted(monkeypatch):
     fleet, pack = _open_fleet()
     _, judging, rows = _judged(pack, fleet)
 
-    numbers = [number for one in rows for number in one.column("pattern").to_pylist()]
+    numbers = [number for row in rows for number in row.column("pattern").to_pylist()]
 
     assert judging.undecided.beyond == numbers.count(-2) > 0
     assert judging.undecided.alone().rows == numbers.count(0)

@@ -32,11 +32,11 @@ def differences(pack, fleet, judged):
     """The keys of the rows on which an engine, the compiled function and the reference do not say the same."""
     run = compile_pack(pack).run
     found = []
-    for one in fleet:
-        expected, errors = judge_by_reference(pack, one)
+    for deployment in fleet:
+        expected, errors = judge_by_reference(pack, deployment)
         assert errors == {}
-        if not judged[one.name] == run(one.values, listings_of(one)) == expected:
-            found.append(one.name)
+        if not judged[deployment.name] == run(deployment.values, listings_of(deployment)) == expected:
+            found.append(deployment.name)
     return found
 
 
@@ -47,7 +47,13 @@ def fleet():
 
 def test_every_node_of_the_language_is_executed():
     """The pack of constructs, which both engines run, holds every class of condition; a new class needs a case here."""
-    used = {type(one) for part in every_construct().clauses for whole in (part.applies, part.requires) if whole for one in walk(whole)}
+    used = {
+        type(condition)
+        for part in every_construct().clauses
+        for whole in (part.applies, part.requires)
+        if whole
+        for condition in walk(whole)
+    }
 
     assert used == set(get_args(Condition))
 
@@ -92,14 +98,18 @@ def alike(name: str, on_engine) -> None:
 
     assert any(clause.kind == kind for clause in pack.clauses)
     assert differences(pack, fleet[:60], judged) == []
-    assert [judged[one.name] for one in fleet] == [compiled.run(one.values, listings_of(one)) for one in fleet]
+    assert [judged[deployment.name] for deployment in fleet] == [
+        compiled.run(deployment.values, listings_of(deployment)) for deployment in fleet
+    ]
     # A verdict is made from these outcomes alone; a few show that it takes those of an engine.
-    for one in fleet[:3]:
-        by_engine = Verdict(pack.issuer, one, [(compiled, judged[one.name], {})])
-        by_function = Verdict(pack.issuer, one, [(compiled, compiled.run(one.values, listings_of(one)), {})])
+    for deployment in fleet[:3]:
+        by_engine = Verdict(pack.issuer, deployment, [(compiled, judged[deployment.name], {})])
+        by_function = Verdict(pack.issuer, deployment, [(compiled, compiled.run(deployment.values, listings_of(deployment)), {})])
         assert (by_engine.level, by_engine.worst, by_engine.best) == (by_function.level, by_function.worst, by_function.best)
-        assert [(one.clause.id, one.code) for one in by_engine.findings] == [(one.clause.id, one.code) for one in by_function.findings]
-        assert [one.clause.id for one in by_engine.failed] == [one.clause.id for one in by_function.failed]
+        assert [(finding.clause.id, finding.code) for finding in by_engine.findings] == [
+            (finding.clause.id, finding.code) for finding in by_function.findings
+        ]
+        assert [finding.clause.id for finding in by_engine.failed] == [finding.clause.id for finding in by_function.failed]
 
 
 @pytest.mark.parametrize("name", ON_BOTH)
@@ -108,7 +118,9 @@ def test_a_shipped_pack_is_judged_alike(on_engine, name):
     alike(name, on_engine)
 
 
-@pytest.mark.parametrize("name", sorted(one.name for one in SHIPPED.iterdir() if (one / "pack.yaml").is_file() and one.name not in ON_BOTH))
+@pytest.mark.parametrize(
+    "name", sorted(path.name for path in SHIPPED.iterdir() if (path / "pack.yaml").is_file() and path.name not in ON_BOTH)
+)
 def test_every_other_shipped_pack_is_judged_alike(on_duckdb, name):
     """DuckDB judges every other shipped pack as the evaluators do."""
     alike(name, on_duckdb)
@@ -120,14 +132,14 @@ def test_the_cases_of_the_specification_hold(on_engine):
     entries = [entry for file in SPEC for entry in read_marked(file.read_bytes(), file.name)[0].items]
     conditions = [parse_condition(entry.get("condition"), problems) for entry in entries]
     fleet = numbered(assemble("case", list(observe(entry.get("deployment"), problems))) for entry in entries)
-    fleet = [deployment_of_row(row_of(one)) for one in fleet]
-    clauses = tuple(clause(number, "recommendation", Always(Truth.TRUE), one, None) for number, one in enumerate(conditions))
+    fleet = [deployment_of_row(row_of(deployment)) for deployment in fleet]
+    clauses = tuple(clause(number, "recommendation", Always(Truth.TRUE), condition, None) for number, condition in enumerate(conditions))
     pack = Pack("p", "i", "s", "1", TIERS, (DOCUMENT,), clauses)
 
     judged = on_engine(table_of(fleet), pack)
 
     assert problems == []
-    assert [judged[one.name].outcomes[number] for number, one in enumerate(fleet)] == [
+    assert [judged[deployment.name].outcomes[number] for number, deployment in enumerate(fleet)] == [
         int(Truth[entry.get("truth").text.upper()]) for entry in entries
     ]
     assert differences(pack, fleet, judged) == []

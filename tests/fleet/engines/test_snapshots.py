@@ -65,7 +65,7 @@ def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
             if ends is not None:
                 assert ends == (verdict.worst, verdict.best)
                 assert bool(side.ends.decided[row]) == verdict.decided
-            own = [one.clause.id for one in verdict.findings if one.clause.kind == "requirement" and one.outcome == "false"]
+            own = [finding.clause.id for finding in verdict.findings if finding.clause.kind == "requirement" and finding.outcome == "false"]
             # Clauses stand in the order in which they first come into force.
             assert sorted(failed[row]) == sorted(own)
 
@@ -75,7 +75,7 @@ def test_a_change_has_a_clause_behind_it_and_what_did_not_change_has_none(pack, 
     """Wherever the level or an end of it moves between two moments, a clause is named whose outcome differs between them."""
     moments = [[select(pack, (), day, "2026-01-01")] for day in days]
     # Another revision of the pack, in which every cap is the lowest.
-    lowered = [one._replace(caps="worst") if one.caps else one for one in moments[-1][0].clauses]
+    lowered = [clause._replace(caps="worst") if clause.caps else clause for clause in moments[-1][0].clauses]
     moments.append([moments[-1][0]._replace(clauses=tuple(lowered))])
     made = compile_moments(join("issuer", moments))
     masks = Judging(made.tables).masks(batch_of(fleet, made))
@@ -106,14 +106,14 @@ def test_patterns_count_every_row_once(rows, size):
         for start in range(0, len(rows), size):
             part = rows[start : start + size]
             keys = pa.array([f"k{start + at}" for at in range(len(part))])
-            patterns.add({"a": np.array([one for one, _ in part], np.uint64), "b": np.array([two for _, two in part], np.uint64)}, keys)
+            patterns.add({"a": np.array([first for first, _ in part], np.uint64), "b": np.array([two for _, two in part], np.uint64)}, keys)
         table = patterns.table().to_pylist()
     finally:
         moments.ROWS_AT_ONCE = kept
     expected: dict[tuple[int, int], list[int]] = {}
     for at, row in enumerate(rows):
         expected.setdefault(row, []).append(at)
-    assert {(one["a"], one["b"]): (one["count"], one["key"]) for one in table} == {
+    assert {(entry["a"], entry["b"]): (entry["count"], entry["key"]) for entry in table} == {
         row: (len(places), f"k{places[0]}") for row, places in expected.items()
     }
     assert len(table) == len(expected)
@@ -127,6 +127,6 @@ def test_masks_come_back_from_their_columns(pack, fleet):
     made = compile_moments(join("issuer", [[select(pack, (), "2021-01-01", "2026-01-01")]]))
     masks = Judging(made.tables).masks(batch_of(fleet, made))
     again = masks_from(pa.table(mask_columns(masks)), made.tables.words)
-    assert all(np.array_equal(one, other) for one, other in zip(masks, again, strict=True))
+    assert all(np.array_equal(left, other) for left, other in zip(masks, again, strict=True))
     assert states_of(side_of(made, 0, again).ends).max(initial=0) <= SILENT
     assert kind_of(("full", "full"), ("full", "full")) is None

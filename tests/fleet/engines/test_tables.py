@@ -78,7 +78,7 @@ SCHEMA, GENERATED = _schema(FIELDS), _schema(VALUES)
 
 
 def _batch(fleet: list[Deployment], schema: pa.Schema = GENERATED) -> pa.RecordBatch:
-    return pa.RecordBatch.from_pylist([row_of(one) for one in fleet], schema)
+    return pa.RecordBatch.from_pylist([row_of(deployment) for deployment in fleet], schema)
 
 
 def _fact_by_chance(random: Random, name: str):
@@ -128,22 +128,22 @@ def _results(pack: Pack, batches, threads: int = 1):
 
 def _expected(pack: Pack, fleet: list[Deployment]):
     compiled = compile_pack(pack)
-    return [tuple(compiled.run(one.values, listings_of(one))) for one in fleet]
+    return [tuple(compiled.run(deployment.values, listings_of(deployment))) for deployment in fleet]
 
 
 def _by_reference(pack: Pack, fleet: list[Deployment]):
-    return [tuple(judge_by_reference(pack, one)[0]) for one in fleet]
+    return [tuple(judge_by_reference(pack, deployment)[0]) for deployment in fleet]
 
 
 def _differences(found, expected):
     """The first rows that are not the same: a whole fleet is too long to show."""
     pairs = list(zip(found, expected, strict=True))
-    return [(row, one, other) for row, (one, other) in enumerate(pairs) if one != other][:3]
+    return [(row, actual, other) for row, (actual, other) in enumerate(pairs) if actual != other][:3]
 
 
 def _everything(pack: Pack) -> set[type]:
-    whole = (one for clause in pack.clauses for one in (clause.applies, clause.requires) if one is not None)
-    return {type(condition) for one in whole for condition in walk(one)}
+    whole = (part for clause in pack.clauses for part in (clause.applies, clause.requires) if part is not None)
+    return {type(condition) for part in whole for condition in walk(part)}
 
 
 @for_samples(60, a_pack, fleets)
@@ -163,7 +163,7 @@ def test_every_condition_has_the_truth_of_the_reference(condition, matrices, num
 
     found = [outcomes[0] for outcomes, *_ in _results(pack, [_batch(fleet)])]
 
-    assert found == [int(evaluate(condition, one, {matrix.id: matrix for matrix in matrices}).truth) for one in fleet]
+    assert found == [int(evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices}).truth) for deployment in fleet]
 
 
 @for_samples(30, a_pack, fleets, in_turn([1, 3, 7, 40, 41]), in_turn([1, 2, 3]))
@@ -225,7 +225,7 @@ def test_masks_expand_to_the_clauses_they_stand_for(pack, fleet):
     assert result.schema.metadata[b"clauses"].decode().split() == list(tables.clauses)
     for mask, code in words.items():
         expected = [
-            {one.id for one, outcome in zip(pack.clauses, outcomes, strict=True) if outcome == code}
+            {clause.id for clause, outcome in zip(pack.clauses, outcomes, strict=True) if outcome == code}
             for outcomes, *_ in _expected(pack, fleet)
         ]
         assert [set(ids) for ids in clause_ids(tables, result, mask).to_pylist()] == expected
@@ -334,12 +334,17 @@ def test_same_and_count_at_their_edges():
     values = [None, Absent(), Known("15.1.2375.7"), Known("15.01.2375.007"), Known("odd"), Known("even"), Known("16")]
     fleet = []
     for complete in (True, False):
-        for many in [(), *((one,) for one in values), *((one, other) for one in values for other in values), (values[2], None, values[3])]:
+        for many in [
+            (),
+            *((value,) for value in values),
+            *((value, other) for value in values for other in values),
+            (values[2], None, values[3]),
+        ]:
             made = [{build: fact} if fact is not None else {} for fact in many]
             listing = Listing(tuple(Item(str(at), own, values_of(own)) for at, own in enumerate(made)), complete)
             fleet.append(deployment_of("d", {}, {"nodes": listing}))
     counts = [Count("nodes", operator, bound) for operator in ("at_least", "at_most", "above", "below") for bound in (0, 1, 2, 7)]
-    pack = _pack([(Always(Truth.TRUE), one) for one in (Same(build), *counts)])
+    pack = _pack([(Always(Truth.TRUE), count) for count in (Same(build), *counts)])
 
     assert _differences(list(_results(pack, [_batch(fleet, SCHEMA)])), _expected(pack, fleet)) == []
 
@@ -361,7 +366,9 @@ def test_a_null_list_with_and_without_completeness_is_what_its_row_says():
         {KEY: "a", "nodes": nodes, "nodes|complete": complete} for nodes in (None, [], [{"name": "n"}]) for complete in (None, False, True)
     ]
     every = [Every("nodes", Present("nodes.os.release"), truth) for truth in Truth]
-    pack = _pack([(Always(Truth.TRUE), one) for one in (*every, Some("nodes", Present("nodes.os.release")), Count("nodes", "above", 0))])
+    pack = _pack(
+        [(Always(Truth.TRUE), condition) for condition in (*every, Some("nodes", Present("nodes.os.release")), Count("nodes", "above", 0))]
+    )
 
     batch = pa.RecordBatch.from_pylist(rows, SCHEMA)
 
@@ -427,7 +434,7 @@ def test_compiled_tables_can_be_pickled():
     tables = compile_tables(pack)
     kept = pickle.loads(pickle.dumps(tables))
 
-    assert [one.equals(other) for one, other in zip(iterate(tables, [batch]), iterate(kept, [batch]), strict=True)] == [True]
+    assert [first.equals(other) for first, other in zip(iterate(tables, [batch]), iterate(kept, [batch]), strict=True)] == [True]
 
 
 def test_the_odd_values_cover_the_generated_fields():

@@ -93,8 +93,8 @@ def test_a_value_of_a_pack_finds_its_row_and_no_other(on_engine):
 
     judged = on_engine(table_of(fleet), pack)
 
-    for number, one in enumerate(fleet):
-        assert judged[one.name].outcomes == [2 if other == number else 0 for other in range(len(NASTY))]
+    for number, deployment in enumerate(fleet):
+        assert judged[deployment.name].outcomes == [2 if other == number else 0 for other in range(len(NASTY))]
 
 
 @settings(max_examples=300)

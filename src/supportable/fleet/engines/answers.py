@@ -50,7 +50,7 @@ class Answering:
         """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations."""
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
         self._marking: Marking | None = None
-        self._heads = heads_of([one.pack for one in packs])
+        self._heads = heads_of([pack.pack for pack in packs])
         self._closed = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
         self._memory = Memory()
         self._opened: dict[bytes, list[Compiled]] = {}
@@ -77,7 +77,7 @@ class Answering:
 
         if self.too_many:
             return None
-        self._marking = self._marking or Marking([one.pack for one in self._packs], topics_among(batch.schema.names))
+        self._marking = self._marking or Marking([pack.pack for pack in self._packs], topics_among(batch.schema.names))
         marks, firsts, codes = numpy.unique(self._marking.marks(batch), return_index=True, return_inverse=True)
         kinds = numpy.asarray([self._kinds.setdefault(mark, len(self._kinds)) for mark in marks.tolist()], numpy.int64)
         if len(self._kinds) > self._different_max:
@@ -105,7 +105,7 @@ class Answering:
         outcomes = bytes(self._heads.questions.run(deployment.values, listings := listings_of(deployment)).outcomes)
         if outcomes not in self._opened:
             silent = zip(self._packs, self._closed, self._heads.silent(deployment.values, listings), strict=True)
-            self._opened[outcomes] = [closed if quiet else one for one, closed, quiet in silent]
+            self._opened[outcomes] = [closed if quiet else pack for pack, closed, quiet in silent]
         if self._memory.full:
             self._memory, self._opened = Memory(), {outcomes: self._opened[outcomes]}
         return brief_answer(deployment, self._opened[outcomes], as_of=self._as_of, memory=self._memory)
@@ -141,7 +141,7 @@ class Answering:
 
         if not self._each:
             return
-        answers = pyarrow.Table.from_pylist([_row(one) for one in self.answers()], answer_schema())
+        answers = pyarrow.Table.from_pylist([_row(answer) for answer in self.answers()], answer_schema())
         for some in pyarrow.concat_tables(self._each).sort_by(KEY).to_batches(_ROWS_AT_ONCE):
             yield pyarrow.table([*some.columns[:2], *answers.take(some.column("kind")).columns[2:]], schema=answers.schema)
 
@@ -161,10 +161,11 @@ class Answering:
         """Return the aggregated answers, or `None` if there are none."""
         if not self._alike:
             return None
-        life_cycles = {clause.id for one in self._packs if one.pack.life_cycle for clause in one.pack.clauses}
+        life_cycles = {clause.id for pack in self._packs if pack.pack.life_cycle for clause in pack.pack.clauses}
         made = counted(zip(self.answers(on_progress), self._alike, strict=True), life_cycles)
         listed = sorted(
-            self._listed() if self._taken <= LISTED_MAX else (), key=lambda one: (STATUSES.index(one[2].status), one[1] or "", one[0])
+            self._listed() if self._taken <= LISTED_MAX else (),
+            key=lambda entry: (STATUSES.index(entry[2].status), entry[1] or "", entry[0]),
         )
         return made._replace(
             each=tuple(Answered(key, whose, answer.status, answer.headline, answer.conditions) for key, whose, answer in listed),
@@ -190,13 +191,13 @@ def _without_names(batch: Any) -> Any:
 def _row(answer: Answer) -> dict[str, Any]:
     return {
         "status": answer.status,
-        "matters": list(dict.fromkeys(one.text for one in answer.findings)),
-        "fixes": list(dict.fromkeys(one.fix for one in answer.findings if one.fix)),
-        "questions": [one.text for one in answer.questions],
+        "matters": list(dict.fromkeys(finding.text for finding in answer.findings)),
+        "fixes": list(dict.fromkeys(finding.fix for finding in answer.findings if finding.fix)),
+        "questions": [question.text for question in answer.questions],
         "not_covered": list(answer.not_covered),
         "until": answer.until,
         "ends": answer.ends,
         "headline": answer.headline,
-        "assumed": list(dict.fromkeys(one.text for one in answer.assumed)),
+        "assumed": list(dict.fromkeys(assumption.text for assumption in answer.assumed)),
         "conditions": list(answer.conditions),
     }

@@ -52,7 +52,7 @@ def schema_of(packs: Iterable[Pack] | None = None, topics: Iterable[str] = ()) -
             columns += _pair(name)
     for listing in LISTINGS:
         if listing in read[1]:
-            members = [one for name in FIELDS if name in read[0] and FIELDS[name].listing == listing for one in _pair(name)]
+            members = [member for name in FIELDS if name in read[0] and FIELDS[name].listing == listing for member in _pair(name)]
             columns.append(pa.field(listing, pa.list_(pa.struct([pa.field("name", pa.string()), *members]))))
             columns.append(pa.field(complete_column(listing), pa.bool_()))
     return pa.schema(columns)
@@ -64,7 +64,7 @@ def _pair(name: str) -> list[Any]:
 
 def table_of(deployments: Iterable[Deployment], schema: pa.Schema | None = None) -> pa.Table:
     """Convert deployments to a table with the columns of `schema` (default: all columns)."""
-    return pa.Table.from_pylist([row_of(one) for one in deployments], schema=schema or schema_of())
+    return pa.Table.from_pylist([row_of(deployment) for deployment in deployments], schema=schema or schema_of())
 
 
 def columns_of(schema: pa.Schema, place: str) -> Columns:
@@ -92,10 +92,10 @@ def _members(wanted: Any, found: pa.DataType, place: str) -> frozenset[str]:
         raise EngineError(
             f"column `{wanted.name}` is not a list of structs", Place(place), "use one struct per item, with `name` and its fields"
         )
-    members = {one.name: one.type for one in found.value_type}
-    for one in wanted.type.value_type:
-        if one.name in members:
-            _check(one.name, one.type, members[one.name], place)
+    members = {member.name: member.type for member in found.value_type}
+    for member in wanted.type.value_type:
+        if member.name in members:
+            _check(member.name, member.type, members[member.name], place)
     return frozenset(members)
 
 

@@ -22,7 +22,7 @@ ABSENT = len(STATES)
 UNCHANGED = len(KINDS)
 
 _TEXTS = [
-    *((("silent",) * 2 if one is None else (one[0].word, one[1].word)) for one in STATES),
+    *((("silent",) * 2 if state is None else (state[0].word, state[1].word)) for state in STATES),
     (NOT_THERE,) * 2,
 ]
 KIND_OF = np.full((len(_TEXTS), len(_TEXTS)), UNCHANGED, np.uint8)
@@ -77,7 +77,7 @@ class Behind:
         self.names = tuple(dict.fromkeys(made.joined.clauses))
         self.caps = np.array([2 - pack.tier_rank(pack.clauses[place].caps or "") for place in tables.order], np.int8)
         self.by_name = np.zeros((len(own), len(self.names)), np.float32)
-        self.by_name[np.arange(len(own)), [self.names.index(one) for one in own]] = 1
+        self.by_name[np.arange(len(own)), [self.names.index(clause_id) for clause_id in own]] = 1
 
     def find(self, before: SideRows, after: SideRows) -> NDArray[np.bool_]:
         """Return, for each row and each of `names`, whether the clause is responsible for the change. The row must be on both sides."""

@@ -49,8 +49,8 @@ class Configurations:
     def __init__(self, telling: FactCodes) -> None:
         self.telling = telling
         self.whole = tuple(name for name in telling.fields if FIELDS[name].listing is None)
-        self.items = {one: tuple(name for name in telling.fields if FIELDS[name].listing == one) for one in telling.listings}
-        self.renamed = {one: tuple(name for name in telling.renamed if FIELDS[name].listing == one) for one in telling.listings}
+        self.items = {listing: tuple(name for name in telling.fields if FIELDS[name].listing == listing) for listing in telling.listings}
+        self.renamed = {listing: tuple(name for name in telling.renamed if FIELDS[name].listing == listing) for listing in telling.listings}
         self.numbers: dict[bytes, int] = {}
         self.counts: list[int] = []
         self.keys: list[list[str]] = []
@@ -71,19 +71,19 @@ class Configurations:
         labels: list[Any] = next((column.to_pylist() for name, column in columns.items() if name.endswith("|label")), [None] * rows)
         doubts = columns[DOUBTS].to_pylist() if DOUBTS in columns else [None] * rows
         for at in range(rows):
-            pattern = b"".join([whole[at].tobytes(), *(one.parts[at] for one in listed.values()), (doubts[at] or "").encode()])
+            pattern = b"".join([whole[at].tobytes(), *(ordered.parts[at] for ordered in listed.values()), (doubts[at] or "").encode()])
             number = self.numbers.setdefault(pattern, len(self.numbers))
-            places = {name: one.order[one.starts[at] : one.starts[at + 1]] for name, one in listed.items()}
+            places = {name: ordered.order[ordered.starts[at] : ordered.starts[at + 1]] for name, ordered in listed.items()}
             if number == len(self.counts):
-                self._add(batch.slice(at, 1).to_pylist()[0], {name: places[name] - one.starts[at] for name, one in listed.items()})
+                self._add(batch.slice(at, 1).to_pylist()[0], {name: places[name] - ordered.starts[at] for name, ordered in listed.items()})
             self.counts[number] += 1
             numbers[at] = number
             if len(self.keys[number]) < KEYS_MAX:
                 self.keys[number].append(str(keys[at]))
             if labels[at] is not None:
                 self.groups[number][labels[at]] += 1
-            for name, one in listed.items():
-                names[name].append([one.names[place] or f"({place - one.starts[at] + 1})" for place in places[name].tolist()])
+            for name, ordered in listed.items():
+                names[name].append([ordered.names[place] or f"({place - ordered.starts[at] + 1})" for place in places[name].tolist()])
         return RowConfigurations(numbers, names)
 
     def _add(self, row: dict[str, Any], places: Mapping[str, NDArray[np.int64]]) -> None:
@@ -132,7 +132,7 @@ class Configurations:
         items = items_of(columns, rows, listing)
         total = int(items.counts.sum())
         codes = self._codes(items.columns, self.items[listing], total)
-        numbers = np.array([self._items.setdefault(one.tobytes(), len(self._items)) for one in codes], np.uint32)
+        numbers = np.array([self._items.setdefault(code.tobytes(), len(self._items)) for code in codes], np.uint32)
         order = np.lexsort((numbers, np.repeat(np.arange(rows), items.counts))).astype(np.intp)
         told = [numbers[order]]
         for field in self.renamed[listing]:

@@ -73,7 +73,7 @@ def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = Tru
                 groups[row["name"]].setdefault(row["value"], Counter())[row["state"]] += row["count"]
             case what:
                 by_name[what][row["state"] if what == "state" else row["name"]] += row["count"]
-    judge.undecided.add(sorted(noted, key=lambda one: (-one.rows, one.pattern)), schema)
+    judge.undecided.add(sorted(noted, key=lambda pattern: (-pattern.rows, pattern.pattern)), schema)
     alone = judge.undecided.alone() if search else None
     return Counted(
         states=by_name["state"],

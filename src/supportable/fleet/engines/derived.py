@@ -131,23 +131,23 @@ def with_derived(batch: Any) -> Any:
         lengths = _numbers(listed.value_lengths())
         offsets = np.concatenate([[0], np.cumsum(lengths)])
         flat = listed.flatten()
-        items = _Facts(dict(zip([one.name for one in flat.type], flat.flatten(), strict=True)), len(flat))
+        items = _Facts(dict(zip([member.name for member in flat.type], flat.flatten(), strict=True)), len(flat))
     if items is not None:
-        for one, other in CLASHES:
-            if items.has(one.field) and items.has(other.field):
-                where = items.test(one.field, one) & items.test(other.field, other)
+        for clash, other in CLASHES:
+            if items.has(clash.field) and items.has(other.field):
+                where = items.test(clash.field, clash) & items.test(other.field, other)
                 if where.any():
-                    items.dispute((one.field, other.field), where)
+                    items.dispute((clash.field, other.field), where)
     tested = {field for rule in rules() for field, _ in rule.when}
     present = {field for field in tested if (side := items if FIELDS[field].listing else whole) is not None and side.has(field)}
     to_fixed_point(lambda rule: _apply(rule, whole, items, offsets), present)
     if listed is not None and items is not None and items.changed:
-        struct = pa.StructArray.from_arrays([_array(one) for one in items.columns.values()], names=list(items.columns))
+        struct = pa.StructArray.from_arrays([_array(column) for column in items.columns.values()], names=list(items.columns))
         nothing = pa.array(~_flags(listed.is_valid()))
         whole.columns[_LISTING] = pa.ListArray.from_arrays(pa.array(offsets, pa.int32()), struct, mask=nothing)
     if not whole.changed and (items is None or not items.changed):
         return batch
-    return pa.RecordBatch.from_arrays([_array(one) for one in whole.columns.values()], names=list(whole.columns))
+    return pa.RecordBatch.from_arrays([_array(column) for column in whole.columns.values()], names=list(whole.columns))
 
 
 def _apply(rule: Rule, whole: _Facts, items: _Facts | None, offsets: NDArray[np.int64]) -> bool:

@@ -90,7 +90,7 @@ def _relation(connection: duckdb.DuckDBPyConnection, source: Any) -> duckdb.Duck
     if isinstance(source, (str, Path)):
         return connection.read_parquet(str(source))
     if isinstance(source, Sequence):
-        return connection.read_parquet([str(one) for one in source])
+        return connection.read_parquet([str(path) for path in source])
     return connection.from_arrow(source)
 
 

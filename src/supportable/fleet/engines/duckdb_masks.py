@@ -87,7 +87,7 @@ def regrouped(batches: Iterable[Any], rows: int = ROWS_AT_ONCE) -> Iterator[Any]
     held: list[Any] = []
     for batch in batches:
         held.append(batch)
-        if sum(one.num_rows for one in held) >= rows:
+        if sum(pending.num_rows for pending in held) >= rows:
             yield pa.concat_batches(held)
             held = []
     if held:

@@ -35,9 +35,9 @@ class Endings:
     """Collects the batches of a fleet, and counts past and upcoming ends of support."""
 
     def __init__(self, packs: Iterable[Compiled], as_of: str, known: str) -> None:
-        self._packs = [one for one in packs if is_life_cycle(one.pack) and one.skipped is None]
+        self._packs = [pack for pack in packs if is_life_cycle(pack.pack) and pack.skipped is None]
         self._days = as_of, known
-        written = [one.pack for one in self._packs]
+        written = [pack.pack for pack in self._packs]
         fields = sorted({*columns_read(written)[0], *fields_bought(written)} & FIELDS.keys())
         self._own = [name for name in fields if FIELDS[name].listing == _NODES]
         self._top = [name for name in fields if FIELDS[name].listing is None]
@@ -72,21 +72,32 @@ class Endings:
             keys += batch.column(KEY).take(rows[: KEYS_MAX - len(keys)]).to_pylist()
             if label is not None:
                 groups = pc.value_counts(batch.column(label).take(rows)).to_pylist()
-                self._groups.setdefault(told, Counter()).update({one["values"]: one["counts"] for one in groups if one["values"]})
+                self._groups.setdefault(told, Counter()).update({group["values"]: group["counts"] for group in groups if group["values"]})
 
     def losses(self, until: str | None = None) -> tuple[Loss, ...]:
         """Return the upcoming ends of support, optionally up to a date."""
-        named = sorted(one for one in self._counts if isinstance(one, Ending) and (until is None or one.day <= until))
-        return tuple(Loss(one.day, one.text, self._counts[one], tuple(self._keys[one]), ranked(self._groups.get(one, {}))) for one in named)
+        named = sorted(ending for ending in self._counts if isinstance(ending, Ending) and (until is None or ending.day <= until))
+        return tuple(
+            Loss(ending.day, ending.text, self._counts[ending], tuple(self._keys[ending]), ranked(self._groups.get(ending, {})))
+            for ending in named
+        )
 
     def ended(self) -> tuple[Matter, ...]:
         """Return the life cycles that have ended, worst and most frequent first."""
         found = [
-            Matter(one.status, one.text, one.fix, self._counts[one], tuple(self._keys[one]), ranked(self._groups.get(one, {})), one.unless)
-            for one in self._counts
-            if isinstance(one, Problem)
+            Matter(
+                problem.status,
+                problem.text,
+                problem.fix,
+                self._counts[problem],
+                tuple(self._keys[problem]),
+                ranked(self._groups.get(problem, {})),
+                problem.unless,
+            )
+            for problem in self._counts
+            if isinstance(problem, Problem)
         ]
-        return tuple(sorted(found, key=lambda one: (STATUSES.index(one.status), -one.deployments, one.text)))
+        return tuple(sorted(found, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
 
     def _told(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
@@ -137,8 +148,8 @@ def _extensions(judgement: Judgement) -> Iterator[Ending]:
     """Yield the end dates of extended support that was bought."""
     ground = ground_of(judgement)
     strict = ground.run(ground.known)
-    for failure in failures(ground.known, [one for one in strict if one.code == FALSE and ground.counts(one)], strict):
-        for selling in (one for one in strict if failure.bought and one.clause.offer is failure.offer):
+    for failure in failures(ground.known, [result for result in strict if result.code == FALSE and ground.counts(result)], strict):
+        for selling in (result for result in strict if failure.bought and result.clause.offer is failure.offer):
             day, release = _last_day_sold(selling, ground.known), release_name(End("", None), failure.judged, ground.known)
             if day is not None and release is not None and failure.offer is not None:
                 yield Ending(day, f"{release[1]} leaves {failure.offer.name}")

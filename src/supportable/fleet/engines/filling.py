@@ -38,7 +38,7 @@ class _Listing:
         is_new[(ends - counts)[empty]] = True
         places[~is_new] = np.arange(total)
         take = pa.array(places, mask=is_new)
-        self.columns = {one: array.take(take) for one, array in found.columns.items()}
+        self.columns = {column: array.take(take) for column, array in found.columns.items()}
         self.counts, self.complete, self.items = counts, found.complete.astype(bool), len(places)
 
 
@@ -88,7 +88,7 @@ class Rows:
             counts = listed.counts[rows]
             offsets = np.concatenate(([0], np.cumsum(counts)))
             places = np.arange(offsets[-1]) + np.repeat(starts[rows] - offsets[:-1], counts)
-            items = {one: array.take(pa.array(places)) for one, array in listed.columns.items()}
+            items = {column: array.take(pa.array(places)) for column, array in listed.columns.items()}
             if field in FIELDS and FIELDS[field].listing == name:
                 _fill(items, field, value, len(places))
             complete = listed.complete[rows] if field != name else np.ones(len(rows), bool)

@@ -76,7 +76,7 @@ class IssuerJudge:
         """`made` supplies already compiled tables. Undecided rows are stored only if `searching` is set."""
         self.searching = searching
         self.issuer = issuer
-        self.made = made or compile_moments(join(issuer, [[one.pack for one in packs]]))
+        self.made = made or compile_moments(join(issuer, [[pack.pack for pack in packs]]))
         self.joined: Joined = self.made.joined
         self.engine = engine(self.made)
         self.undecided = Undecided(packs, self.made, engine)
@@ -157,7 +157,7 @@ class IssuerJudge:
             states.update({state: int(counts[found == state].sum()) for state in range(SILENT + 1)})
             for counter, words in ((failed, masks.failed), (unknown, masks.unknown)):
                 counter.update(clause_counts(self.made, words, counts))
-        groups = {name: _by_group(one.table()) for name, one in self.levels.items()}
+        groups = {name: _by_group(level.table()) for name, level in self.levels.items()}
         return Counted(states=states, failed=failed, unknown=unknown, alone=Counter(), searched=0, groups=groups)
 
 

@@ -37,7 +37,7 @@ class Standing:
 
     def __init__(self, issuers: Mapping[str, Sequence[Compiled]], level: Level, named: Sequence[str]) -> None:
         self.level, self.named = level, tuple(named)
-        self.made = {issuer: compile_moments(join(issuer, [[one.pack for one in packs]])) for issuer, packs in issuers.items()}
+        self.made = {issuer: compile_moments(join(issuer, [[pack.pack for pack in packs]])) for issuer, packs in issuers.items()}
         self.engines = {issuer: by_tables(made) for issuer, made in self.made.items()}
 
     def rows(self, batch: Any, configurations: Configurations, *, observed: Any) -> Any:
@@ -62,8 +62,8 @@ class Standing:
         names: dict[str, Any] = {}
         for listing, found in noted.names.items():
             whole: list[list[str] | None] = [None] * count
-            for at, one in zip(wanted.tolist(), found, strict=True):
-                whole[at] = one
+            for at, item_names in zip(wanted.tolist(), found, strict=True):
+                whole[at] = item_names
             names[f"names|{listing}"] = pa.array(whole, _TEXTS)
         return pa.table(
             {

@@ -244,7 +244,7 @@ class Scope:
 
     def size(self, inputs: Iterable[int]) -> int:
         """Return how many combinations of codes these inputs have."""
-        return prod(self.sizes[one] for one in inputs)
+        return prod(self.sizes[source] for source in inputs)
 
     def strides(self, inputs: tuple[int, ...]) -> tuple[int, ...]:
         """Return each input's multiplier in the index of a combination; the last input varies fastest."""
@@ -252,7 +252,7 @@ class Scope:
 
     def table(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
         """Return the truth of a condition for every combination of the codes of `inputs`, among which are all it reads."""
-        shape = tuple(self.sizes[one] for one in inputs)
+        shape = tuple(self.sizes[source] for source in inputs)
         return np.broadcast_to(self._truths(condition, inputs), shape).ravel()
 
     def _truths(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
@@ -314,9 +314,9 @@ class Scope:
                 batches.append([part])
         made = []
         for batch in batches:
-            one = type(condition)(tuple(batch))
-            self.derive(one)
-            made.append((self.leaf(one) or (0, _SAME))[0])
+            combined = type(condition)(tuple(batch))
+            self.derive(combined)
+            made.append((self.leaf(combined) or (0, _SAME))[0])
         return self._input(JoinCodes(tuple(made), isinstance(condition, All)), 3)
 
     def _by_rows(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
@@ -378,7 +378,7 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
     limit = min(GROUP_MAX, max(GROUP_MIN, GROUP_BYTES // (16 * words)))
     clusters = _clusters(scope, parts, limit)
     groups = _packed(scope, clusters, limit)
-    home = {one: number for number, group in enumerate(groups) for one in group}
+    home = {source: number for number, group in enumerate(groups) for source in group}
     by_group: dict[int | None, dict[int, list[tuple[Condition, bool]]]] = {}
     for bit, formula in formulas.items():
         for part, wanted in formula.parts:
@@ -398,7 +398,7 @@ def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozense
     # Smallest first: each part that fits saves one step per row.
     for part in sorted(parts, key=lambda part: scope.size(scope.reads(part))):
         reads = scope.reads(part)
-        merged = reads.union(*(clusters.get(one, frozenset((one,))) for one in reads))
+        merged = reads.union(*(clusters.get(source, frozenset((source,))) for source in reads))
         if len(reads) > 1 and scope.size(merged) > limit:
             scope.derive(part)
             merged = scope.reads(part)
@@ -414,7 +414,7 @@ def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozense
 def _packed(scope: Scope, clusters: list[frozenset[int]], limit: int) -> list[tuple[int, ...]]:
     """Pack clusters into groups within the size limit, largest first, each into the fullest group in which it fits."""
     groups: list[frozenset[int]] = []
-    for cluster in sorted(clusters, key=lambda one: (-scope.size(one), sorted(one))):
+    for cluster in sorted(clusters, key=lambda cluster: (-scope.size(cluster), sorted(cluster))):
         fitting = [at for at, group in enumerate(groups) if scope.size(group | cluster) <= limit]
         if fitting:
             best = max(fitting, key=lambda at: scope.size(groups[at]))
@@ -434,7 +434,7 @@ def _words(scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inp
             if (part, wanted) not in tables:
                 table = scope.table(part, inputs)
                 tables[part, wanted] = table if wanted else 2 - table
-        truth = reduce(np.minimum, (tables[one] for one in parts))
+        truth = reduce(np.minimum, (tables[part] for part in parts))
         mask = np.uint8(1 << bit % 8)
         found[0, bit // 8] ^= (truth == 0) * mask
         found[1, bit // 8] ^= (truth != 2) * mask

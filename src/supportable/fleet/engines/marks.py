@@ -35,7 +35,7 @@ class Marking:
         exact |= fields_of_assumptions() | fields_bought(packs)
         exact |= {atom.field for question in required_questions() for atom in atoms_of(question.when)}
         exact |= {field for rule in rules() for field, _ in rule.when}
-        counted = {name for entry in defaults() for name in entry.values} | {one.field for one in node_differences()}
+        counted = {name for entry in defaults() for name in entry.values} | {difference.field for difference in node_differences()}
         compared: set[str] = set()
         for pack in packs:
             for clause in pack.clauses:
@@ -44,7 +44,11 @@ class Marking:
                 own = {way.field for way in ways if isinstance(way, Same)}
                 rest = AnyOf(tuple(way for way in ways if way is not None and not isinstance(way, Same)))
                 # Whether it applies does not depend on the actual values either.
-                asked = Counter(one.field for one in walk(clause.applies) if isinstance(one, Same)) if clause.applies else Counter()
+                asked = (
+                    Counter(condition.field for condition in walk(clause.applies) if isinstance(condition, Same))
+                    if clause.applies
+                    else Counter()
+                )
                 exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - asked)}
                 exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - own
                 compared |= own | set(asked)

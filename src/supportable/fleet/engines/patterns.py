@@ -79,9 +79,11 @@ class Undecided:
         self.fields, self.listings = columns_read([pack])
         coders = {name: Coder(classes) for name, classes in made.tables.classes.items()}
         self.whole = {name: coder for name, coder in coders.items() if FIELDS[name].listing is None}
-        self.items = {one: {name: coder for name, coder in coders.items() if FIELDS[name].listing == one} for one in self.listings}
-        asked = [one for clause in clauses for one in conditions_read(clause, pack.matrices)]
-        self.same = tuple(dict.fromkeys(one.field for one in asked if isinstance(one, Same)))
+        self.items = {
+            listing: {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing} for listing in self.listings
+        }
+        asked = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
+        self.same = tuple(dict.fromkeys(condition.field for condition in asked if isinstance(condition, Same)))
         self.domain = domains([(clause, pack.matrices) for clause in clauses], deployment_of("", {}, {}))
         self.numbers: dict[bytes, int] = {}
         self.counts: list[int] = []
@@ -126,31 +128,31 @@ class Undecided:
         count = batch.num_rows
         columns = {name: batch.column(name) for name in batch.schema.names}
         whole = _stacked(_codes(columns, self.whole, count), count)
-        listed = {one: self._item_codes(columns, one, count) for one in self.listings}
+        listed = {listing: self._item_codes(columns, listing, count) for listing in self.listings}
         found = []
         for at, open_ in enumerate(np.packbits(flags, axis=1)):
             name = open_.tobytes()
             read = self._read.get(name) or self._reading(name, flags[at])
             parts = [name, whole[at, read.whole].tobytes()]
-            for one in read.listings:
-                codes, starts, heads = listed[one]
-                parts += [heads[at], codes[starts[at] : starts[at + 1], read.items[one]].tobytes()]
+            for listing in read.listings:
+                codes, starts, heads = listed[listing]
+                parts += [heads[at], codes[starts[at] : starts[at + 1], read.items[listing]].tobytes()]
             found.append((name, b"\0".join(parts)))
         return found
 
     def _reading(self, name: bytes, flags: NDArray[np.uint8]) -> _Read:
         fields = frozenset[str]().union(*(self.reads[bit] for bit in np.flatnonzero(flags)))
-        whole = tuple(at for at, one in enumerate(self.whole) if one in fields)
+        whole = tuple(at for at, field in enumerate(self.whole) if field in fields)
         items = {
-            listing: tuple(at for at, one in enumerate((*self.items[listing], *self._same_of(listing))) if one in fields)
+            listing: tuple(at for at, field in enumerate((*self.items[listing], *self._same_of(listing))) if field in fields)
             for listing in self.listings
         }
-        listings = tuple(one for one in self.listings if one in fields or items[one])
+        listings = tuple(listing for listing in self.listings if listing in fields or items[listing])
         self._read[name] = _Read(fields=fields, whole=whole, items=items, listings=listings)
         return self._read[name]
 
     def _same_of(self, listing: str) -> list[str]:
-        return [one for one in self.same if FIELDS[one].listing == listing]
+        return [field for field in self.same if FIELDS[field].listing == listing]
 
     def _item_codes(self, columns: Mapping[str, Any], listing: str, count: int) -> tuple[NDArray[np.uint32], list[int], list[bytes]]:
         """Return the codes of all items, each row's offset into them, and each row's item count and completeness."""
@@ -174,14 +176,14 @@ class Undecided:
 
     def add(self, noted: Sequence[Pattern], schema: Any) -> None:
         """Add new patterns that were collected elsewhere; `schema` describes their example rows."""
-        for one in noted:
-            self.numbers[one.pattern] = len(self.counts)
-            self.counts.append(one.rows)
-            self.open.append(one.open)
-            if one.open not in self._read:
-                self._reading(one.open, np.unpackbits(np.frombuffer(one.open, np.uint8))[: len(self.caps)])
+        for pattern in noted:
+            self.numbers[pattern.pattern] = len(self.counts)
+            self.counts.append(pattern.rows)
+            self.open.append(pattern.open)
+            if pattern.open not in self._read:
+                self._reading(pattern.open, np.unpackbits(np.frombuffer(pattern.open, np.uint8))[: len(self.caps)])
         if noted:
-            self._kept.append(pa.RecordBatch.from_pylist([dict(one.example) for one in noted], schema))
+            self._kept.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
 
     def alone(self) -> Alone:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
@@ -204,7 +206,7 @@ class Undecided:
                     left = left[is_settled(rows.filled(left, field, value))]
             if field in LISTINGS or FIELDS[field].listing is not None:
                 # So far all items were given the same value; the search varies them individually.
-                left = np.array([one for one in left.tolist() if self._decides(one, field, remainders)], np.intp)
+                left = np.array([number for number in left.tolist() if self._decides(number, field, remainders)], np.intp)
             if len(left):
                 found[field] += int(counts[left].sum())
         return Alone(found, int(counts.sum()))
@@ -212,7 +214,7 @@ class Undecided:
     def _settling(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
         """Return a test for the rows that are decided under both readings of the documents, as in `verdict/deciding.py`."""
         ways: tuple[list[Pack], list[Pack]] = ([], [])
-        for pack in (one.pack for one in self.packs):
+        for pack in (pack.pack for pack in self.packs):
             requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
             read = read_both_ways(requirements, pack.matrices, odd_facts(requirements, pack.matrices, rows.values, rows.any_empty))
             for way, others in zip(ways, (read.lenient, read.strict), strict=True):
@@ -268,7 +270,7 @@ class Undecided:
 
 def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, list[str]]:
     """Return the item names of each listing of a row, as `fleet/rows.py` assigns them."""
-    return {name: [str(one.get("name") or f"({at + 1})") for at, one in enumerate(row.get(name) or ())] for name in listings}
+    return {name: [str(item.get("name") or f"({at + 1})") for at, item in enumerate(row.get(name) or ())] for name in listings}
 
 
 def said(slots: Slots, called: Mapping[str, Sequence[str]]) -> list[str]:
@@ -296,6 +298,6 @@ def first_met(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray
     at = 0
     for count in counts.tolist():
         met: dict[int, int] = {0: 0, 1: 1}
-        made[at : at + count] = [met.setdefault(one, len(met)) for one in numbers[at : at + count].tolist()]
+        made[at : at + count] = [met.setdefault(number, len(met)) for number in numbers[at : at + count].tolist()]
         at += count
     return made

@@ -129,13 +129,13 @@ class Run:
                     codes.append(np.repeat(self.codes[above], items.counts))
                 case _:
                     codes.append(_derived(step, codes, count))
-        each = _looked_up(layer, codes, count)
+        item_words = _looked_up(layer, codes, count)
         found = np.empty((self.rows, 2 * layer.words), np.uint64)
         found[:] = if_empty
         if count:
             starts = items.starts
             for word in range(2 * layer.words):
-                found[items.filled, word] = np.bitwise_and.reduceat(np.ascontiguousarray(each[:, word]), starts)
+                found[items.filled, word] = np.bitwise_and.reduceat(np.ascontiguousarray(item_words[:, word]), starts)
         partial = items.complete == 0
         # An unlisted item could be anything, so nothing is true, and for an empty list nothing is false either.
         found[partial, layer.words :] = 0
@@ -195,8 +195,8 @@ def _derived(step: Any, codes: list[Codes], rows: int) -> Codes:
             return table.take(_places(inputs, strides, codes, slice(None), len(table)), mode="clip")
         case JoinCodes(inputs, least):
             found = codes[inputs[0]]
-            for one in inputs[1:]:
-                found = np.minimum(found, codes[one]) if least else np.maximum(found, codes[one])
+            for source in inputs[1:]:
+                found = np.minimum(found, codes[source]) if least else np.maximum(found, codes[source])
             return found
     raise AssertionError(step)
 
@@ -204,8 +204,8 @@ def _derived(step: Any, codes: list[Codes], rows: int) -> Codes:
 def _places(inputs: tuple[int, ...], strides: tuple[int, ...], codes: list[Codes], rows: slice, size: int) -> NDArray[np.intp]:
     kind = np.uint16 if size <= 1 << 16 else np.intp
     found: NDArray[Any] | None = None
-    for one, stride in zip(inputs, strides, strict=True):
-        counted = codes[one][rows].astype(kind)
+    for source, stride in zip(inputs, strides, strict=True):
+        counted = codes[source][rows].astype(kind)
         if stride != 1:
             np.multiply(counted, kind(stride), counted)
         found = counted if found is None else np.add(found, counted, found)

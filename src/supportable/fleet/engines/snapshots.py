@@ -154,6 +154,6 @@ def masks_from(table: Any, words: int) -> Masks:
 
     def stacked(name: str) -> Words:
         found = [f"{name}|{word}" for word in range(words)]
-        return np.stack([table.column(one).to_numpy() if one in names else none for one in found])
+        return np.stack([table.column(column).to_numpy() if column in names else none for column in found])
 
     return Masks(*map(stacked, Masks._fields))

@@ -127,14 +127,14 @@ def _mapped(
         columns_of(found, place)
         read = {
             KEY,
-            *schema_of([one.joined.pack for one in judges]).names,
+            *schema_of([judge.joined.pack for judge in judges]).names,
             *input_columns(),
-            *(name for one in judges for name in one.groups),
+            *(name for judge in judges for name in judge.groups),
         }
         names = [name for name in found.names if name in read or (name == DOUBTS and topics_among(read))]
         for name, value in _SETTINGS.items():
             session.conf.set(name, value)
-        sent = pickle.dumps([(one.issuer, one.groups, one.made) for one in judges])
+        sent = pickle.dumps([(judge.issuer, judge.groups, judge.made) for judge in judges])
         ours, vocabularies = version("supportable"), list(vocabulary.ADDED)
 
         def run(batches: Iterable[Any]) -> Iterator[Any]:
@@ -243,7 +243,9 @@ def _save(rows: DataFrame, kind: str, out: str) -> None:
         writer.option("ignoreNullFields", "false").json(out)
     else:
         # Match the local CSV output: a list is one string, an empty list is `""`, and NULL is an empty cell.
-        lists = {one.name for one in ROWS if one.type != ROWS.field(KEY).type}
-        joined = [f.when(f.col(one).isNotNull(), f.concat_ws(";", one)).alias(one) if one in lists else f.col(one) for one in ROWS.names]
+        lists = {row.name for row in ROWS if row.type != ROWS.field(KEY).type}
+        joined = [
+            f.when(f.col(name).isNotNull(), f.concat_ws(";", name)).alias(name) if name in lists else f.col(name) for name in ROWS.names
+        ]
         plain = rows.select(joined).write.mode("error").option("header", "true").option("emptyValue", '""').option("escape", '"')
         plain.csv(out)

@@ -165,7 +165,7 @@ def sentence_of(text: str) -> str:
         if found:
             return found[0].group(1) or found[0].group(0)
     caused = [line for line in lines if line.startswith("Caused by: ")]
-    line = caused[-1] if caused else next((one for one in lines if not one.startswith("An error occurred while calling")), "")
+    line = caused[-1] if caused else next((line for line in lines if not line.startswith("An error occurred while calling")), "")
     while _JAVA_CLASS.match(line):
         line = _JAVA_CLASS.sub("", line, count=1)
     line = re.sub(r"^\[[A-Z0-9_.]+\] ", "", line.strip())

@@ -163,8 +163,8 @@ def _columns(pack: Pack) -> tuple[str, ...]:
     fields, listings = columns_read([pack])
     whole = [name for name in fields if FIELDS[name].listing is None]
     return (
-        *(one for name in whole for one in (name, absent_column(name))),
-        *(one for name in listings for one in (name, complete_column(name))),
+        *(column for name in whole for column in (name, absent_column(name))),
+        *(column for name in listings for column in (name, complete_column(name))),
     )
 
 
@@ -238,8 +238,8 @@ def _results(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
     yield np.logical_or.reduce(masks.surely, axis=0)
     for mask in (masks.failed, worst, worst | masks.harmless):
         yield highest(tables.ranks, mask)
-    for one in (masks.failed, masks.unknown, masks.harmless, masks.absent):
-        yield from one
+    for result_mask in (masks.failed, masks.unknown, masks.harmless, masks.absent):
+        yield from result_mask
 
 
 def _truth(tables: Tables, found: Words, word: int, total: int) -> tuple[Words, Words]:
@@ -268,8 +268,8 @@ def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uin
 def iterate(tables: Tables, batches: Iterable[Anything], threads: int = 2) -> Iterator[Anything]:
     """Yield the result of each batch, in their order; at most `threads + 1` batches are held at a time."""
     if threads < 2:
-        one = Judging(tables)
-        yield from (one.judge(batch) for batch in batches)
+        single_thread = Judging(tables)
+        yield from (single_thread.judge(batch) for batch in batches)
         return
     idle = deque(Judging(tables) for _ in range(threads + 1))
 

@@ -299,8 +299,8 @@ def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
     import pyarrow
 
     if cells[0].texts is None:
-        return [one.codes for one in cells], None
-    texts = pyarrow.chunked_array([one.texts for one in cells], pyarrow.string()).combine_chunks().dictionary_encode()
+        return [cell.codes for cell in cells], None
+    texts = pyarrow.chunked_array([cell.texts for cell in cells], pyarrow.string()).combine_chunks().dictionary_encode()
     numbers = texts.indices.fill_null(-VALUES_FROM).to_numpy(zero_copy_only=False).astype(numpy.int64) + VALUES_FROM
     if field in FIELDS and FIELDS[field].kind == "version":
         # `15.01.2375.007` equals `15.1.2375.7`; the first spelling is kept.
@@ -309,12 +309,12 @@ def _numbers(field: str, cells: Sequence[Cells]) -> tuple[list[Any], Any]:
         lookup = numpy.asarray([UNKNOWN, IS_ABSENT, *(number + VALUES_FROM for number in same)], numpy.int64)
         numbers = lookup[numbers]
     parts, at = [], 0
-    for one in cells:
-        part = numbers[at : at + len(one.texts)].copy()
-        if one.absent is not None:
-            part[one.absent] = IS_ABSENT
+    for cell in cells:
+        part = numbers[at : at + len(cell.texts)].copy()
+        if cell.absent is not None:
+            part[cell.absent] = IS_ABSENT
         parts.append(part)
-        at += len(one.texts)
+        at += len(cell.texts)
     return parts, texts.dictionary
 
 

@@ -101,27 +101,27 @@ def lines_of_others(
     used: set[tuple[str | None, int | None]] = {(line.table or line.gives, None) for line in lines.values()}
     used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.gives)}
     for look in looks:
-        one = others[look.name]
-        if one is None or not one.sure:
+        proposal = others[look.name]
+        if proposal is None or not proposal.sure:
             continue
-        place = (one.table or one.field, one.item)
-        readable = one.listing is None or (one.listing == "nodes" if kind == "node" or one.item is None else True)
-        if place in used or not readable or (one.field == "nodes.name" and one.item is None):
+        place = (proposal.table or proposal.field, proposal.item)
+        readable = proposal.listing is None or (proposal.listing == "nodes" if kind == "node" or proposal.item is None else True)
+        if place in used or not readable or (proposal.field == "nodes.name" and proposal.item is None):
             continue
         used.add(place)
-        about = f", item: {one.item or 'all'}" if one.listing is not None and kind == "deployment" else ""
-        if one.table == "hypervisors":
+        about = f", item: {proposal.item or 'all'}" if proposal.listing is not None and kind == "deployment" else ""
+        if proposal.table == "hypervisors":
             # Such columns also list hardware models, so values that are not hypervisors are ignored.
             found[look.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
-        elif one.table is not None:
-            about += _empty_words(look.values) if one.table != TABLES["service"] else ""
-            found[look.name] = Line(f"{{names: {one.table}{about}}}", one.table, one.strange)
+        elif proposal.table is not None:
+            about += _empty_words(look.values) if proposal.table != TABLES["service"] else ""
+            found[look.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.strange)
         else:
-            own = Column(look.name, (str(one.field),))
-            silent = [text for text, _ in look.values if says_nothing(text)] if not is_name_of_item(str(one.field)) else []
+            own = Column(look.name, (str(proposal.field),))
+            silent = [text for text, _ in look.values if says_nothing(text)] if not is_name_of_item(str(proposal.field)) else []
             nothing = [text for text in silent if own.meaning(text) is None]
             about += f", unknown: [{', '.join(map(quoted, nothing))}]" if nothing else ""
-            found[look.name] = Line(f"{{field: {one.field}{about}}}" if about else str(one.field), strange=one.strange)
+            found[look.name] = Line(f"{{field: {proposal.field}{about}}}" if about else str(proposal.field), strange=proposal.strange)
     return found
 
 

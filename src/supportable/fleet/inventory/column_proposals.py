@@ -96,16 +96,18 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
     if says_virtual(look, tables["hypervisors"]):
         return Proposal(look, None, _VIRTUAL, item, _known(look, _read(_VIRTUAL))[1])
     best: tuple[float, bool, Proposal] | None = None
-    for table in (one for one in tables.values() if one.name not in _NOT_PROPOSED):
+    for table in (table for table in tables.values() if table.name not in _NOT_PROPOSED):
         in_table = _in_table(table)
         share, strange = _known(look, in_table)
-        speaks = bool(words & _words(table.name.removesuffix("s"))) or any(words >= _words(one.rpartition(".")[2]) for one in table.fields)
+        speaks = bool(words & _words(table.name.removesuffix("s"))) or any(
+            words >= _words(field.rpartition(".")[2]) for field in table.fields
+        )
         if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _telling(look, table.fields, in_table))):
             listing = listing_of(table.fields[0])
             # The rows decide which column holds the system or the application, unless each node has its own column.
             sure = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
             made = Proposal(look, table.name, table.fields[0], item if listing else None, strange, sure)
-            best = max([best, (share, speaks, made)] if best else [(share, speaks, made)], key=lambda one: one[:2])
+            best = max([best, (share, speaks, made)] if best else [(share, speaks, made)], key=lambda candidate: candidate[:2])
     for known in FIELDS.values():
         if known.kind != "name":
             continue
@@ -168,7 +170,7 @@ def _known(look: ColumnLook, test: Callable[[str], bool]) -> tuple[float, tuple[
 def _called(name: str) -> str | None:
     """Return the field that has this name in some language."""
     plain = re.sub(r"[0-9._]+", " ", name)
-    return next((one for one in _CALLED if field_called(f"{one.rpartition('.')[0]}.", plain) == one), None)
+    return next((field for field in _CALLED if field_called(f"{field.rpartition('.')[0]}.", plain) == field), None)
 
 
 def _named_field(words: set[str]) -> str | None:

@@ -30,7 +30,9 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
         words = {name: own for name, own in words.items() if own[0] not in _OF_HOSTS}
     found: dict[str, list[str]] = {}
     for role, meant in _headers().items():
-        ranks = {name: [(meant[one], number) for number, one in enumerate(own) if one in meant] for name, own in words.items()}
+        ranks = {
+            name: [(meant[spelling], number) for number, spelling in enumerate(own) if spelling in meant] for name, own in words.items()
+        }
         found[role] = sorted((name for name in words if ranks[name]), key=lambda name: ranks[name][0])
     listed = {name for names in found.values() for name in names}
     for role in known_exports()["patterns"]:
@@ -40,7 +42,7 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
 
 def is_listed(name: str, role: str) -> bool:
     """Whether a header is listed for a role, as opposed to merely matching a pattern."""
-    return any(one in _headers()[role] for one in spellings(name))
+    return any(spelling in _headers()[role] for spelling in spellings(name))
 
 
 def _composed(role: str, header: str) -> bool:
@@ -50,15 +52,15 @@ def _composed(role: str, header: str) -> bool:
 
 def lists_guests(columns: Sequence[str]) -> bool:
     """Whether the rows are a hypervisor's list of virtual machines, in which `Cluster` means a cluster of hosts."""
-    every = {one for name in columns for one in spellings(name)}
+    every = {spelling for name in columns for spelling in spellings(name)}
     beside = {"host", "esxhost", "vmhost", "powerstate", "datacenter", "guestos"}
     return tool_of(columns).hypervisor is not None or {"host", "guestos"} <= every or bool(every & {"vm", "vmname"} and every & beside)
 
 
 def tool_of(columns: Sequence[str]) -> Tool:
     """Identify the exporting tool by its characteristic columns; the result has no name if none matches."""
-    every = [one for name in columns for one in spellings(name)]
-    return next((tool for tool in tools() if any(one.startswith(tuple(tool.signs)) for one in every)), Tool())
+    every = [spelling for name in columns for spelling in spellings(name)]
+    return next((tool for tool in tools() if any(spelling.startswith(tuple(tool.signs)) for spelling in every)), Tool())
 
 
 def subject_of(name: str, attribute: str) -> str | None:

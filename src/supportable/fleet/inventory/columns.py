@@ -89,7 +89,7 @@ def propose_mapping(inventory: Inventory) -> str:
     """Generate a starter mapping, as YAML with comments."""
     name = Path(inventory.where.rpartition("#")[2] or inventory.where).name.split(".")[0] or "inventory"
     looks, tables = looks_of(inventory), load_names()
-    wanted = [one for some in roles_by_looks(looks, tables).values() for one in some]
+    wanted = [column for some in roles_by_looks(looks, tables).values() for column in some]
     wanted += version_columns([look.name for look in looks if look.values])
     return proposed_mapping(name, looks, tables, rows_of(inventory, list(dict.fromkeys(wanted))), _hosts(inventory))
 

@@ -128,7 +128,7 @@ class CsvFile:
                 sheet = save_sheet(self.path, self._stated[2], self._workspace.folder)
                 self._text, self._rounded = sheet.path, sheet.rounded
                 if sheet.others and self._stated[2] is None:
-                    self._notes.append(f"read the sheet `{sheet.name}`; ignored {', '.join(f'`{one}`' for one in sheet.others[:6])}")
+                    self._notes.append(f"read the sheet `{sheet.name}`; ignored {', '.join(f'`{other}`' for other in sheet.others[:6])}")
         return self._text
 
     def _looked(self) -> _Form:
@@ -171,13 +171,13 @@ class CsvFile:
             wrong, at = [], through
             made = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with made.open("w", encoding="utf-8", errors="replace", newline="") as file:
-                for one in records(path, form.decoding, form.header.delimiter, len(form.header.names)):
-                    if one.line <= through:
+                for record in records(path, form.decoding, form.header.delimiter, len(form.header.names)):
+                    if record.line <= through:
                         continue
-                    if one.wrong is not None:
-                        wrong.append((one.line, one.wrong))
+                    if record.wrong is not None:
+                        wrong.append((record.line, record.wrong))
                         continue
-                    file.write("\n" * (one.line - at - 1) + one.text + "\n")
-                    at = one.line
+                    file.write("\n" * (record.line - at - 1) + record.text + "\n")
+                    at = record.line
         self._read = _Whole(made, 0, through, tuple(wrong))
         return self._read

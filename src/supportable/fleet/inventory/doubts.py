@@ -31,7 +31,7 @@ def with_doubts(fleet: Fleet | NormalFleet) -> Iterator[Any]:
         disputed = fleet.tally.disputed
         doubts = pyarrow.nulls(batch.num_rows, pyarrow.string())
         if disputed:
-            each = list(map(disputed.get, batch.column(KEY).to_pylist()))
-            texts = {fields: " ".join(sorted(fields)) if fields else None for fields in set(each)}
-            doubts = pyarrow.array([texts[fields] for fields in each], pyarrow.string())
+            disputed_fields = list(map(disputed.get, batch.column(KEY).to_pylist()))
+            texts = {fields: " ".join(sorted(fields)) if fields else None for fields in set(disputed_fields)}
+            doubts = pyarrow.array([texts[fields] for fields in disputed_fields], pyarrow.string())
         yield batch.append_column(DOUBTS, doubts)

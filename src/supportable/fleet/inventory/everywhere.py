@@ -40,7 +40,7 @@ class Everywhere:
         encoded = encoded_column(array)
         meaning = self._meanings.setdefault(id(column), lru_cache(4096)(column.meaning))
         meanings = [meaning(text) for text in distinct_texts(encoded.dictionary)]
-        marks = {field: ["x" if one is None or _speaks_of(field, one) else None for one in meanings] for field in fields}
+        marks = {field: ["x" if meaning is None or _speaks_of(field, meaning) else None for meaning in meanings] for field in fields}
         return {_mark(field): Cells(None, pyarrow.array(own, pyarrow.string()).take(encoded.indices)) for field, own in marks.items()}
 
     def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
@@ -49,7 +49,7 @@ class Everywhere:
         import pyarrow.compute as pc
 
         # Order matters: first whether a machine is virtual, then its hypervisor, then the hypervisor's details.
-        for field in sorted((one for one in self._facts if listing_of(one) == listing), key=lambda one: (one != _VIRTUAL, one)):
+        for field in sorted((fact for fact in self._facts if listing_of(fact) == listing), key=lambda fact: (fact != _VIRTUAL, fact)):
             value, mark = self._facts[field], cells.get(_mark(field))
             silent = (columns[field] if mark is None else mark.texts).is_null()
             if field.startswith(f"{_HYPERVISOR}_") and isinstance(self._facts.get(_HYPERVISOR), str):

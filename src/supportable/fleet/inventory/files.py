@@ -185,7 +185,7 @@ class JsonLines:
 
 
 def _list_of_objects(value: object) -> bool:
-    return value is None or (isinstance(value, list) and all(isinstance(one, dict) for one in value))
+    return value is None or (isinstance(value, list) and all(isinstance(item, dict) for item in value))
 
 
 def json_query(column: str, names: Sequence[str], lists: dict[str, tuple[str, ...]]) -> tuple[str, list[str]]:

@@ -104,13 +104,17 @@ class _Layout:
             arrays = [keys, pyarrow.array(numpy.arange(seen, seen + rows)), pyarrow.array(exists), pyarrow.array(whole)]
             arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if number is None else number))
             for field in self._fields:
-                one = cells.get(field)
+                field_cells = cells.get(field)
                 if kept_as_text(field):
-                    arrays.append(pyarrow.nulls(rows, pyarrow.string()) if one is None else one.texts)
+                    arrays.append(pyarrow.nulls(rows, pyarrow.string()) if field_cells is None else field_cells.texts)
                     if field in fleet.may_be_absent:
-                        arrays.append(pyarrow.array(numpy.zeros(rows, bool) if one is None or one.absent is None else one.absent))
+                        arrays.append(
+                            pyarrow.array(
+                                numpy.zeros(rows, bool) if field_cells is None or field_cells.absent is None else field_cells.absent
+                            )
+                        )
                 else:
-                    codes = numpy.zeros(rows, numpy.int64) if one is None else one.codes
+                    codes = numpy.zeros(rows, numpy.int64) if field_cells is None else field_cells.codes
                     arrays.append(pyarrow.array(codes.astype(numpy.int64 if FIELDS[field].kind == "integer" else numpy.int32)))
             seen += rows
             yield pyarrow.RecordBatch.from_arrays(arrays, schema=self.schema)

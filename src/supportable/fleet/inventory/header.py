@@ -31,23 +31,25 @@ class Header(NamedTuple):
 
 def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the most names and, on a tie, the earliest header."""
-    sound = [one for one in first if one.wrong is None]
+    sound = [record for record in first if record.wrong is None]
     told = sound[0].text.lstrip("\ufeff").strip().strip('"') if sound else ""
     if told.lower().startswith("sep=") and len(told) == 5:
         sound, delimiter = sound[1:], delimiter or told[4]
-    found = [_header(sound, one) for one in ([delimiter] if delimiter else DELIMITERS)]
-    return max((one for one in found if one is not None), key=lambda one: (sum(map(bool, one.names)), -one.above), default=None)
+    found = [_header(sound, candidate) for candidate in ([delimiter] if delimiter else DELIMITERS)]
+    return max(
+        (header for header in found if header is not None), key=lambda header: (sum(map(bool, header.names)), -header.above), default=None
+    )
 
 
 def _header(records: Sequence[Record], delimiter: str) -> Header | None:
-    rows = [[cell.strip() for cell in cells_of(one.text, delimiter)] for one in records]
+    rows = [[cell.strip() for cell in cells_of(record.text, delimiter)] for record in records]
     start = _behind_captions(records, rows)
     records, rows = records[start:], rows[start:]
     fullest = max((sum(map(bool, row)) for row in rows), default=0)
     for at, (record, row) in enumerate(zip(records, rows, strict=True)):
         if 2 * sum(map(bool, row)) > fullest:
             names = _as_wide_as(row, rows[at + 1 :])
-            filled = {place for one in rows[at:] for place, cell in enumerate(one) if cell}
+            filled = {place for row in rows[at:] for place, cell in enumerate(row) if cell}
             empty = frozenset(range(len(names))) - filled
             return Header(delimiter, tuple(names), record.line - 1, record.line + record.lines - 1, empty)
     return None
@@ -64,7 +66,7 @@ def _behind_captions(records: Sequence[Record], rows: Sequence[Sequence[str]]) -
 def _as_wide_as(names: list[str], rows: Sequence[Sequence[str]]) -> list[str]:
     """Match the number of names to the rows; some programs add a trailing delimiter only to the header or only to the rows."""
     widths = Counter(len(row) for row in rows)
-    width = max(widths, key=lambda one: (widths[one], one), default=len(names))
+    width = max(widths, key=lambda width: (widths[width], width), default=len(names))
     if width < len(names):
         return names if any(names[width:]) else names[:width]
     beyond = any(cell for row in rows for cell in row[len(names) :])

@@ -18,7 +18,7 @@ def with_instances(keys: Any, columns: Sequence[Any]) -> Any:
     import pyarrow
     import pyarrow.compute as pc
 
-    texts = pc.utf8_trim_whitespace(pc.binary_join_element_wise(*(text_column(one).fill_null("") for one in columns), " "))
+    texts = pc.utf8_trim_whitespace(pc.binary_join_element_wise(*(text_column(column).fill_null("") for column in columns), " "))
     names = pc.replace_substring_regex(texts, r"^.*\\", "")
     folded, own = pc.utf8_lower(names), pc.utf8_lower(keys)
     unnamed = pyarrow.array(sorted({"", *NO_VALUE, *map(str.lower, known_exports()["default_instances"])}))

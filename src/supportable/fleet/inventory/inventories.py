@@ -135,7 +135,7 @@ def column_called(name: str, columns: Iterable[str]) -> str:
     known = list(columns)
     if name in known:
         return name
-    alike = [one for one in known if _plain(one) == _plain(name)]
+    alike = [column for column in known if _plain(column) == _plain(name)]
     return alike[0] if len(alike) == 1 else name
 
 
@@ -187,8 +187,8 @@ def _paths(where: str) -> tuple[list[Path], list[str]]:
 
 def _tables_among(files: Sequence[Path]) -> list[Path]:
     """Select the inventory files: skip `.txt` notes, and keep only the list of machines from an RVTools export."""
-    tables = [one for one in files if _kind(one) and one.suffix.lower() != ".txt"]
-    return [one for one in tables if one.stem.endswith("_tabvInfo")] or tables
+    tables = [file for file in files if _kind(file) and file.suffix.lower() != ".txt"]
+    return [table for table in tables if table.stem.endswith("_tabvInfo")] or tables
 
 
 def _kind(path: Path) -> str | None:

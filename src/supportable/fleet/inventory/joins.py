@@ -29,7 +29,7 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
         return CsvFile(path, workspace, sheet=sheet)
     start, mark, _ = path.stem.rpartition(_SHEET_MARK)
     wanted = f"{start}{mark}{sheet}{path.suffix}"
-    beside = next((one for one in path.parent.iterdir() if one.name == wanted), None) if mark else None
+    beside = next((path for path in path.parent.iterdir() if path.name == wanted), None) if mark else None
     if beside is None:
         raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
     return CsvFile(beside, workspace)
@@ -74,7 +74,7 @@ class Joined:
     def _cells(self, column: str) -> dict[str, str | None]:
         found: dict[str, str | None] = {}
         for batch in self._other.batches([self._join.matches, column], {}, Tally()):
-            for key, cell in zip(*(text_column(one).to_pylist() for one in batch.columns), strict=True):
+            for key, cell in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):
                 if key is not None and found.setdefault(key.lower(), cell) != cell:
                     found[key.lower()] = None
         return found

@@ -53,7 +53,7 @@ def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> Key
     key: tuple[str, ...] = (cluster,)
     for customer in roles.get("customer", ())[:1]:
         pairs = {(row[customer], row[cluster]) for row in rows if row[cluster] and row[customer]}
-        numbers = all(one.isdigit() for one in sizes if one)
+        numbers = all(size.isdigit() for size in sizes if size)
         if len(pairs) > len(sizes) and (numbers or len(pairs) > 1.2 * len(sizes)):
             key = (customer, cluster)
             sizes = Counter(f"{row[customer]}/{row[cluster]}" for row in rows if row[cluster])

@@ -62,9 +62,11 @@ class MappedRows:
         known = {column_called(name, columns) for name in read}
         self.tally = Tally((name for name in columns if name not in known), inventory.ignored)
         self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not kept_as_text(field)}
-        self._translators = {id(one): Translator(self._typed(one, columns), self.codes, self.tally) for one in _all_columns(mapping)}
-        self._complete = {one.listing: one for one in mapping.complete}
-        self.despite_lost_rows = any(one.despite_lost_rows for one in mapping.complete)
+        self._translators = {
+            id(column): Translator(self._typed(column, columns), self.codes, self.tally) for column in _all_columns(mapping)
+        }
+        self._complete = {rule.listing: rule for rule in mapping.complete}
+        self.despite_lost_rows = any(rule.despite_lost_rows for rule in mapping.complete)
         self.may_be_absent = {field for column in _all_columns(mapping) for field in _absent_fields(column)}
         self.may_be_absent |= {field for field, value in mapping.everywhere.items() if value is ABSENT}
         self.names = list(read)
@@ -74,7 +76,7 @@ class MappedRows:
             self.tally.note_grouping(ALONE)
         if mapping.instance:
             self.tally.note_grouping(INSTANCES)
-        self.lists = {each.name: tuple(column.name for column in each.columns) for each in mapping.lists}
+        self.lists = {list_column.name: tuple(column.name for column in list_column.columns) for list_column in mapping.lists}
         self.schema = self._schema()
 
     def _typed(self, column: Column, types: dict[str, str]) -> Column:
@@ -104,8 +106,8 @@ class MappedRows:
             taken = describing(table, keys, self.mapping.key, nodes, raw.place, self.tally)
             if taken.false_count:
                 raw, keys = RawBatch(table.filter(taken), raw.place), keys.filter(taken)
-            for each in self.mapping.lists:
-                raw, keys = self._read_texts_as_lists(raw, keys, each.name)
+            for list_column in self.mapping.lists:
+                raw, keys = self._read_texts_as_lists(raw, keys, list_column.name)
             if len(keys):
                 yield raw, keys if isinstance(keys, pyarrow.Array) else keys.combine_chunks()
 
@@ -241,17 +243,17 @@ class MappedRows:
 
         made: list[tuple[str, Any]] = []
         for listing in self.mapping.listings:
-            each = next((one for one in self.mapping.lists if one.listing == listing), None)
+            list_column = next((candidate for candidate in self.mapping.lists if candidate.listing == listing), None)
             whole, numbers = self.completeness(listing, raw.columns, raw.place)
-            if each is not None:
-                array = raw.columns.column(raw.columns.schema.get_field_index(each.name))
-                cells, offsets = self._nested(each.columns, array, raw.place, keys)
+            if list_column is not None:
+                array = raw.columns.column(raw.columns.schema.get_field_index(list_column.name))
+                cells, offsets = self._nested(list_column.columns, array, raw.place, keys)
             else:
                 cells, offsets, nameless = self._spread(listing, raw, numbers, keys)
             complete = whole == YES
             if numbers is not None:
                 complete = numpy.diff(offsets) == numbers - VALUES_FROM
-            elif each is not None:
+            elif list_column is not None:
                 # A NULL list is not an empty list.
                 complete &= array.is_valid().to_numpy(zero_copy_only=False)
             elif self.always_complete(listing):
@@ -271,7 +273,7 @@ class MappedRows:
             empty = pyarrow.struct([(column.name, pyarrow.string()) for column in columns])
             array = pyarrow.nulls(len(array), pyarrow.list_(empty))
         elif not (pyarrow.types.is_list(kind) or pyarrow.types.is_large_list(kind)) or not pyarrow.types.is_struct(kind.value_type):
-            name = next(each.name for each in self.mapping.lists if each.columns is columns)
+            name = next(list_column.name for list_column in self.mapping.lists if list_column.columns is columns)
             raise InventoryError(f"the column `{name}` has the type {kind}, but `each` needs lists of structs", place, "map another column")
         lengths = array.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
         offsets = numpy.concatenate([[0], numpy.cumsum(lengths)])
@@ -318,11 +320,11 @@ class MappedRows:
         for field in (*self.mapping.fields_of(listing), *self.everywhere.marks(listing)):
             told = [slot.get(field) for slot in slots]
             if kept_as_text(field):
-                texts = [one.texts if one is not None else pyarrow.nulls(rows, pyarrow.string()) for one in told]
-                masks = [numpy.zeros(rows, bool) if one is None or one.absent is None else one.absent for one in told]
+                texts = [part.texts if part is not None else pyarrow.nulls(rows, pyarrow.string()) for part in told]
+                masks = [numpy.zeros(rows, bool) if part is None or part.absent is None else part.absent for part in told]
                 together = Cells(None, pyarrow.chunked_array(texts, pyarrow.string()).combine_chunks(), numpy.concatenate(masks))
             else:
-                together = Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if one is None else one.codes for one in told]))
+                together = Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if part is None else part.codes for part in told]))
             cells[field] = together.take(positions)
         return cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless
 
@@ -378,7 +380,7 @@ class MappedRows:
 
 
 def _all_columns(mapping: InventoryMapping) -> list[Column]:
-    return [*mapping.columns, *(column for each in mapping.lists for column in each.columns)]
+    return [*mapping.columns, *(column for list_column in mapping.lists for column in list_column.columns)]
 
 
 def _doubted_by(column: Column) -> set[str]:

@@ -203,7 +203,7 @@ class InventoryMapping(NamedTuple):
     @property
     def machine(self) -> str | None:
         """The column with the machine name, if each row is a machine."""
-        return next((one.name for one in self.columns if one.fields == (f"nodes.{NAME_OF_ITEM}",) and one.item is None), None)
+        return next((column.name for column in self.columns if column.fields == (f"nodes.{NAME_OF_ITEM}",) and column.item is None), None)
 
     def columns_read(self) -> dict[str, Place]:
         """Return the inventory columns that the mapping reads, in order, with the location of the first reference to each."""
@@ -212,7 +212,9 @@ class InventoryMapping(NamedTuple):
             read.setdefault(name, self.place)
         for label in self.labels:
             read.setdefault(label[1], self.place)
-        for name, place in [(column.name, column.place) for column in self.columns] + [(each.name, each.place) for each in self.lists]:
+        for name, place in [(column.name, column.place) for column in self.columns] + [
+            (list_column.name, list_column.place) for list_column in self.lists
+        ]:
             read.setdefault(name, place)
         for column in self.columns:
             for other in filter(None, (column.beside, column.otherwise)):
@@ -220,14 +222,14 @@ class InventoryMapping(NamedTuple):
         for name, _ in self.leave_out:
             read.setdefault(name, self.place)
         for complete in self.complete:
-            for one in (complete.column, complete.number_column):
-                if one is not None:
-                    read.setdefault(one, complete.place)
+            for column_name in (complete.column, complete.number_column):
+                if column_name is not None:
+                    read.setdefault(column_name, complete.place)
         return read
 
     def fields_of(self, listing: str | None) -> tuple[str, ...]:
         """Return the deployment's or a listing's fields that the mapping can set, in catalogue order."""
-        columns = [*self.columns, *(column for each in self.lists for column in each.columns)]
+        columns = [*self.columns, *(column for list_column in self.lists for column in list_column.columns)]
         given = {field for column in columns for field in column.fields if listing_of(field) == listing}
         return in_order(given | {field for field in self.everywhere if listing_of(field) == listing})
 
@@ -239,7 +241,7 @@ class InventoryMapping(NamedTuple):
     @property
     def listings(self) -> tuple[str, ...]:
         """The listings that the mapping may give."""
-        named = {each.listing for each in self.lists} | {complete.listing for complete in self.complete}
+        named = {list_column.listing for list_column in self.lists} | {complete.listing for complete in self.complete}
         named |= {column.listing for column in self.columns if column.listing is not None}
         return tuple(listing for listing in LISTINGS if listing in named)
 

@@ -70,14 +70,14 @@ def proposed_mapping(
     roles, others, spread = _with_items(roles, {look.name: None if hypervisor else proposal_of(look, tables) for look in looks})
     readings = _readings(roles, tables, rows, headers)
     doubted = doubted_clusters(roles, rows, _releases("system", readings, tables, rows), headers)
-    roles["cluster"] = [one for one in roles.get("cluster", ()) if one not in doubted]
-    read = {column for one in readings.values() for column in (one.column, one.more.get("with"), one.more.get("or"))}
-    key = proposed_key(roles, rows) or _key_by_looks([one for one in looks if one.name not in read], roles, others, spread)
+    roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
+    read = {column for reading in readings.values() for column in (reading.column, reading.more.get("with"), reading.more.get("or"))}
+    key = proposed_key(roles, rows) or _key_by_looks([look for look in looks if look.name not in read], roles, others, spread)
     key = key._replace(rows="deployment") if spread else key
     clusters = bool(key.key) and key.machine not in key.key
     instance = _instance(key, roles, readings, rows, _releases("product", readings, tables, rows))
-    labels = [one for role in _LABELS for one in roles.get(role, ())[:1] if one not in key.key[-1:] and one != key.machine]
-    count = next((one for one in roles.get("count", ()) if _numbers(one, looks)), None)
+    labels = [column for role in _LABELS for column in roles.get(role, ())[:1] if column not in key.key[-1:] and column != key.machine]
+    count = next((column for column in roles.get("count", ()) if _numbers(column, looks)), None)
     lines = {key.machine: Line("nodes.name")} if key.machine else {}
     lines |= lines_of_readings(readings, roles, tables, key.rows)
     lines |= lines_of_flags(roles, rows, key.rows, ask_software=not clusters and "service" not in readings)
@@ -107,7 +107,7 @@ def proposed_mapping(
         head.append(f"labels: [{', '.join(map(key_text, labels))}]")
     head += left_out_lines(roles, looks, rows, readings["system"].column if "system" in readings else None)
     head += [*_dates(looks, lines), *_everywhere(lines.values(), hypervisor if nodes else None, clusters=clusters)]
-    offers = [] if spread or any(one.releases for one in readings.values()) else _release_offers(free, tables, key.rows)
+    offers = [] if spread or any(reading.releases for reading in readings.values()) else _release_offers(free, tables, key.rows)
     rest = [_comment(look, others[look.name]) for look in free]
     tail = ["# Not mapped, with their most frequent values:", *rest] if rest else []
     return "\n".join([*head, *_columns(lines, headers), *offers, *_names(lines.values()), *tail]) + "\n"
@@ -117,10 +117,18 @@ def _with_items(
     roles: dict[str, list[str]], others: dict[str, Proposal | None]
 ) -> tuple[dict[str, list[str]], dict[str, Proposal | None], bool]:
     """Return roles and proposals, and whether numbers in the headers spread the nodes of a cluster over columns."""
-    items = {name: one.item for name, one in others.items() if one is not None and one.item is not None and one.listing == "nodes"}
+    items = {
+        name: proposal.item
+        for name, proposal in others.items()
+        if proposal is not None and proposal.item is not None and proposal.listing == "nodes"
+    }
     if len(set(items.values())) > 1:
-        return {role: [one for one in names if one not in items] for role, names in roles.items() if role != "machine"}, others, True
-    return roles, {name: one._replace(item=None) if one is not None and name in items else one for name, one in others.items()}, False
+        return {role: [name for name in names if name not in items] for role, names in roles.items() if role != "machine"}, others, True
+    return (
+        roles,
+        {name: proposal._replace(item=None) if proposal is not None and name in items else proposal for name, proposal in others.items()},
+        False,
+    )
 
 
 def _columns(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
@@ -137,9 +145,9 @@ def _readings(
     """Return the best reading for each role that has one. No column is used for two roles."""
     found: dict[str, Reading] = {}
     for role, table in TABLES.items():
-        taken = {column for one in found.values() for column in (one.column, *one.more.values())}
-        free = {role: [one for one in names if one not in taken] for role, names in roles.items()}
-        if (reading := best_reading(role, free, tables[table], rows, [one for one in headers if one not in taken])) is not None:
+        taken = {column for chosen in found.values() for column in (chosen.column, *chosen.more.values())}
+        free = {role: [name for name in names if name not in taken] for role, names in roles.items()}
+        if (reading := best_reading(role, free, tables[table], rows, [header for header in headers if header not in taken])) is not None:
             found[role] = reading
     return found
 
@@ -161,7 +169,9 @@ def _instance(
     if roles.get("instance") or key.machine not in key.key:
         return list(roles.get("instance", ())[:1])
     machines = Counter(row[key.machine] for row in rows)
-    running = Counter(machine for machine, _ in {(row[key.machine], one) for row, one in zip(rows, releases, strict=True) if one})
+    running = Counter(
+        machine for machine, _ in {(row[key.machine], release) for row, release in zip(rows, releases, strict=True) if release}
+    )
     if max(running.values(), default=0) < 2 or max(machines.values()) > _INSTANCES_AT_MOST:
         return []
     return list(filter(None, (readings["product"].column, readings["product"].more.get("with"))))
@@ -182,7 +192,7 @@ def _join_line(join: Join) -> str:
 def _release_offers(free: Sequence[ColumnLook], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
     """If no release was found, suggest the products to which a column's bare versions could belong."""
     found = []
-    for look in (one for one in free if one.values and version_columns([one.name])):
+    for look in (profile for profile in free if profile.values and version_columns([profile.name])):
         for role in RELEASES:
             if subjects := possible_subjects(role, look, tables[TABLES[role]]):
                 every = ", item: all" if kind == "deployment" and role == "system" else ""
@@ -209,10 +219,16 @@ def _key_lines(
         known = {name for names in roles.values() for name in names}
         # If the headers are recognised, a column with very few distinct values is more likely a type or a location.
         least = 4 if roles.get("machine") else 1
-        few = [one for one in free if one.name not in known and one.different > least and 1.5 <= one.filled / one.different <= 8]
-        few = [one for one in few if not any(_NO_NAME.fullmatch(text) for text, _ in one.values)]
-        for one in sorted(few, key=lambda one: -one.different)[: 0 if lists_guests([look.name for look in looks]) else 3]:
-            found.append(f"# key: {key_text(one.name)}   # use instead if this is the cluster: {one.different} values in {one.filled} rows")
+        few = [
+            profile
+            for profile in free
+            if profile.name not in known and profile.different > least and 1.5 <= profile.filled / profile.different <= 8
+        ]
+        few = [profile for profile in few if not any(_NO_NAME.fullmatch(text) for text, _ in profile.values)]
+        for profile in sorted(few, key=lambda profile: -profile.different)[: 0 if lists_guests([look.name for look in looks]) else 3]:
+            found.append(
+                f"# key: {key_text(profile.name)}   # use instead if this is the cluster: {profile.different} values in {profile.filled} rows"
+            )
         found.append("# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters")
     return found
 
@@ -254,7 +270,11 @@ def _key_by_looks(
 ) -> KeyProposal:
     """Choose a key from the profiles alone: a column with a cluster header, or else the first with unique values."""
     filled = {look.name: look for look in looks if look.filled}
-    hosts = [name for name, one in others.items() if one is not None and one.field == "nodes.name" and one.item is None and name in filled]
+    hosts = [
+        name
+        for name, proposal in others.items()
+        if proposal is not None and proposal.field == "nodes.name" and proposal.item is None and name in filled
+    ]
     named = [name for name in roles.get("cluster", ()) if name in filled and name not in hosts]
     alone = [look.name for look in looks if look.filled and look.different == look.filled and look.name not in hosts]
     alone.sort(key=lambda name: all(_NO_NAME.fullmatch(text) for text, _ in filled[name].values))

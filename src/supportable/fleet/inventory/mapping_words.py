@@ -12,9 +12,9 @@ def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
     if node is None:
         return ()
     written = node.items if isinstance(node, Items) else [node]
-    if not all(isinstance(one, Scalar) for one in written):
+    if not all(isinstance(item, Scalar) for item in written):
         problems.say(f"`{key}` must be a list of words", node.place, f'write `{key}: ["-", "n/a"]`')
-    return tuple(one.text for one in written if isinstance(one, Scalar))
+    return tuple(item.text for item in written if isinstance(item, Scalar))
 
 
 def words_by_word(table: Table, key: str, problems: Problems) -> dict[str, str]:

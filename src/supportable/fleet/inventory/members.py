@@ -54,9 +54,9 @@ class ClusterOf:
         with open_inventory(str(Path(self._told.place.file).parent / self._told.file)) as inventory:
             for batch in inventory.batches([self._told.node, self._told.cluster], {}, read):
                 machines, clusters = (text_column(column).to_pylist() for column in batch.columns.columns)
-                for one, cluster in zip(machines, clusters, strict=True):
-                    if one and cluster and not re.match(NO_CLUSTER, cluster):
-                        yield item_key("nodes", one), cluster
+                for machine, cluster in zip(machines, clusters, strict=True):
+                    if machine and cluster and not re.match(NO_CLUSTER, cluster):
+                        yield item_key("nodes", machine), cluster
         if read.lost:
             self._tally.lost = True
             self._tally.note(f"{self._told.file}: {many(read.report().rows_set_aside, 'row')} could not be read")

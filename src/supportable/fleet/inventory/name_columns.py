@@ -57,22 +57,27 @@ def best_reading(
             strange = tuple((text, count) for text, count, meaning in texts if main.isdisjoint(meaning))
             best, most = way._replace(strange=strange, releases=releases), score
     if role in WITH_RELEASES and (best is None or not best.releases):
-        return max(_bare_readings(role, roles, table, rows, headers), key=lambda one: one.releases, default=best)
+        return max(_bare_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
     return best
 
 
 def _ways(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str]) -> Iterator[Reading]:
     columns = [*roles.get(role, ()), *(roles.get("hardware", ()) if role == "platform" else ())]
-    if role == "system" and len(columns) > 1 and all(tool_of([one]).hypervisor for one in columns[:2]) and tool_of(headers).hypervisor:
+    if (
+        role == "system"
+        and len(columns) > 1
+        and all(tool_of([column]).hypervisor for column in columns[:2])
+        and tool_of(headers).hypervisor
+    ):
         # Prefer the system that the guest reports; a powered-off machine has only its configured system.
         yield Reading(columns[0], {"or": columns[1]})
         return
     yield from map(Reading, columns)
-    yield from (Reading(one, {"with": other}) for one in columns for other in roles.get(f"{role} version", ()) if other != one)
+    yield from (Reading(column, {"with": other}) for column in columns for other in roles.get(f"{role} version", ()) if other != column)
     if role == "platform":
         # `Virtual Machine` means Hyper-V only together with `Microsoft Corporation`.
         makers = roles.get("maker", ())
-        yield from (Reading(one, {"with": other}) for one in makers for other in roles.get("hardware", ()) if other not in makers)
+        yield from (Reading(maker, {"with": other}) for maker in makers for other in roles.get("hardware", ()) if other not in makers)
 
 
 def _meanings(way: Reading, table: NamesTable, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:

@@ -74,10 +74,10 @@ def _files(where: str) -> list[str]:
     path = Path(where)
     if path.is_dir():
         # Like Spark, skip names that start with a dot or an underscore: they are markers or unfinished files.
-        found = [one for one in path.rglob("*.parquet") if not any(part[0] in "._" for part in one.relative_to(path).parts)]
-        names = [str(one) for one in found if one.is_file()]
+        found = [file for file in path.rglob("*.parquet") if not any(part[0] in "._" for part in file.relative_to(path).parts)]
+        names = [str(file) for file in found if file.is_file()]
     else:
-        names = [where] if path.exists() else [one for one in glob.glob(where, recursive=True) if Path(one).is_file()]  # noqa: PTH207 - a glob may be absolute
+        names = [where] if path.exists() else [path for path in glob.glob(where, recursive=True) if Path(path).is_file()]  # noqa: PTH207 - a glob may be absolute
     if not names:
         raise InventoryError("no Parquet file found", Place(where), _HINT)
     return sorted(names)

@@ -47,6 +47,6 @@ def _without_release(batch: Any) -> int:
     if "nodes" in batch.schema.names:
         nodes = batch.column("nodes")
         items, parents = nodes.flatten(), pc.list_parent_indices(nodes)
-        for name in (one for one in (SYSTEM, absent_column(SYSTEM)) if items.type.get_field_index(one) >= 0):
+        for name in (column for column in (SYSTEM, absent_column(SYSTEM)) if items.type.get_field_index(column) >= 0):
             read[parents.filter(items.field(name).is_valid() if name == SYSTEM else items.field(name)).to_numpy()] = True
     return int((~read).sum())

@@ -59,18 +59,20 @@ def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Probl
     known_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
     tables = _tables(tree, shipped, problems)
-    columns, each = _columns(tree, tables, rows, problems)
+    columns, list_columns = _columns(tree, tables, rows, problems)
     delimiter, encoding = _csv(tree, problems)
     dates = _dates(tree, problems)
     columns = tuple(column._replace(dates=dates) for column in columns)
-    each = tuple(one._replace(columns=tuple(column._replace(dates=dates) for column in one.columns)) for one in each)
+    list_columns = tuple(
+        list_column._replace(columns=tuple(column._replace(dates=dates) for column in list_column.columns)) for list_column in list_columns
+    )
     left_out = pairs_at(tree, "leave_out", problems)
     made = InventoryMapping(
         name=word_at(tree, "mapping", problems),
         rows=rows,
         key=_key(tree, problems),
         columns=columns,
-        lists=each,
+        lists=list_columns,
         complete=_complete(tree, rows, problems),
         labels=tuple(words_by_word(tree, "labels", problems).items()),
         delimiter=delimiter,
@@ -184,11 +186,11 @@ def _columns(
         problems.say("`columns` is missing or empty", tree.place, "write `columns:` and below it `COLUMN: FIELD`")
     for key, node in pairs:
         if isinstance(node, Table) and node.get("each") is not None:
-            each = _each(key, node, tables, rows, problems) if inside is None else None
+            list_column = _each(key, node, tables, rows, problems) if inside is None else None
             if inside is not None:
                 problems.say("lists cannot be nested", node.place, "only one level of items can be read")
-            if each is not None:
-                lists.append(each)
+            if list_column is not None:
+                lists.append(list_column)
             continue
         column = _column(key, node, tables, problems)
         if column is None:
@@ -351,10 +353,12 @@ def _check_together(made: InventoryMapping, problems: Problems) -> None:
         if listing_of(field) not in (None, *made.listings):
             problems.say(f"`everywhere` sets `{field}`, but no column maps to {listing_of(field)}", made.place, "map one, or remove this")
     spread = {column.listing for column in made.columns if column.item is not None}
-    lists = [each.listing for each in made.lists]
-    for each in made.lists:
-        if lists.count(each.listing) > 1 or each.listing in spread:
-            problems.say(f"the {each.listing} are mapped in two ways", each.place, "keep one `each` for a list, or columns with `item`")
+    lists = [list_column.listing for list_column in made.lists]
+    for list_column in made.lists:
+        if lists.count(list_column.listing) > 1 or list_column.listing in spread:
+            problems.say(
+                f"the {list_column.listing} are mapped in two ways", list_column.place, "keep one `each` for a list, or columns with `item`"
+            )
     for complete in made.complete:
         if complete.listing not in {*spread, *lists, *(["nodes"] if made.rows == "node" else [])}:
             hint = f"map a column to `{complete.listing}.name`, or remove this"
@@ -392,7 +396,7 @@ def _dates(tree: Table, problems: Problems) -> str | None:
     """The order of day, month and year in the dates of the inventory: `dmy` for `DD.MM.YYYY`."""
     node = tree.get("dates")
     text = node.text if isinstance(node, Scalar) else ""
-    order = "".join(dict.fromkeys(one for one in text.lower() if one in "dmy"))
+    order = "".join(dict.fromkeys(letter for letter in text.lower() if letter in "dmy"))
     if node is not None and order not in ("dmy", "mdy", "ymd"):
         problems.say(f"`{text}` is not a date format", node.place, "write `dates: DD.MM.YYYY`, `MM/DD/YYYY` or `YYYY-MM-DD`")
         return None

@@ -32,7 +32,7 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
 
 def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> dict[str, Any] | None:
     groups: dict[str, list[str]] = {}
-    for row in (one for one in rows if names_cluster(one[key[-1]])):
+    for row in (row for row in rows if names_cluster(row[key[-1]])):
         groups.setdefault("/".join(row[name] or "" for name in key), []).append((row[machine] if machine else None) or "")
     sizes: Counter[str | None] = Counter({name: len(members) for name, members in groups.items()})
     if max(sizes.values(), default=0) < 2:
@@ -42,7 +42,11 @@ def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> di
         "key": list(key),
         "summary": summary + (f", in the first {len(rows)} rows" if len(rows) == ROWS_AT_MOST else ""),
         "clusters": [
-            {"name": name[:_LETTERS], "rows": len(members), "machines": [one[:_LETTERS] for one in members[:_MACHINES_SHOWN] if one]}
+            {
+                "name": name[:_LETTERS],
+                "rows": len(members),
+                "machines": [member[:_LETTERS] for member in members[:_MACHINES_SHOWN] if member],
+            }
             for name, members in list(groups.items())[:_CLUSTERS_SHOWN]
         ],
     }

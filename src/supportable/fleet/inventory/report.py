@@ -174,7 +174,9 @@ class Tally:
             unknown_cells=sum(self._unknown.values()) + self._not_listed,
             names_not_listed=self._not_listed,
             duplicates=self._duplicates,
-            duplicate_keys=tuple(sorted(self._duplicate_keys, key=lambda one: (-one.rows, one.key, one.item or ""))),
+            duplicate_keys=tuple(
+                sorted(self._duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
+            ),
             disagreements=_ranked(self._disagreements),
             lists_in_doubt=self._in_doubt,
             columns_not_mapped=self._not_mapped,

@@ -55,7 +55,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
         gone = [fold(text) in words for text in distinct.dictionary.to_pylist()]
         out = pyarrow.array(gone, pyarrow.bool_()).take(distinct.indices).fill_null(False)
         if out.true_count:
-            for text, count in ((one["values"], one["counts"]) for one in pc.value_counts(texts.filter(out)).to_pylist()):
+            for text, count in ((entry["values"], entry["counts"]) for entry in pc.value_counts(texts.filter(out)).to_pylist()):
                 reason = f"excluded by the mapping: `{name}` is `{text}`"
                 tally.set_aside(place, reason, reason, count, lost=False)
             table = table.filter(pc.invert(out))
@@ -84,7 +84,7 @@ def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], 
     suspects = numpy.flatnonzero(pc.match_substring_regex(keys, NO_ROW).fill_null(False).to_numpy(zero_copy_only=False))
     others = [place for place, name in enumerate(table.schema.names) if name not in key]
     for row in suspects.tolist():
-        cells = [table.column(one)[row].as_py() for one in others]
+        cells = [table.column(index)[row].as_py() for index in others]
         if all(cell is None or (isinstance(cell, str) and (not cell.strip() or _NUMBER.fullmatch(cell.strip()))) for cell in cells):
             sound[row] = False
             reason = "a total, a footer or a separator line"
@@ -99,10 +99,10 @@ def _totals(table: Any) -> Any:
     import pyarrow.compute as pc
 
     called, more = numpy.zeros(table.num_rows, bool), numpy.zeros(table.num_rows, bool)
-    for column in (one for one in table.columns if pyarrow.types.is_string(one.type)):
+    for column in (column for column in table.columns if pyarrow.types.is_string(column.type)):
         word, number = (
-            pc.match_substring_regex(column, one).fill_null(False).to_numpy(zero_copy_only=False)
-            for one in (f"{NO_ROW}$", f"^{_NUMBER.pattern}$")
+            pc.match_substring_regex(column, pattern).fill_null(False).to_numpy(zero_copy_only=False)
+            for pattern in (f"{NO_ROW}$", f"^{_NUMBER.pattern}$")
         )
         called |= word
         more |= filled(column) & ~word & ~number

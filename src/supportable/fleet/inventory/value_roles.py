@@ -71,19 +71,21 @@ def _add_versions(roles: dict[str, list[str]], order: Sequence[str]) -> None:
     for name in roles["system"]:
         # GLPI writes `GROUP - FIELD`, in the user's language.
         group, dash, _ = name.partition(" - ")
-        roles.setdefault("system version", []).extend([one for one in order if dash and one != name and one.startswith(group + dash)][:1])
+        roles.setdefault("system version", []).extend(
+            [column for column in order if dash and column != name and column.startswith(group + dash)][:1]
+        )
 
 
 def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order: Sequence[str]) -> str | None:
     """Decide whether a column describes the system or the product, by the `subject` in its header or else by the preceding columns."""
     fitting = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
     if not fitting:
-        words = {role: [word.lower() for one in roles.get(role, ()) for word in header_words(one)] for role in WITH_RELEASES}
+        words = {role: [word.lower() for column in roles.get(role, ()) for word in header_words(column)] for role in WITH_RELEASES}
         fitting = [role for role, own in words.items() if re.fullmatch(f"({'|'.join([expression('parts', role), *own])})+", subject)]
     if len(fitting) < 2:
         return next(iter(fitting), None)
-    places = [(order.index(one), role) for role in WITH_RELEASES for one in roles.get(role, ()) if one in order]
-    return max((one for one in places if one[0] < order.index(name)), default=min(places, default=(0, "system")))[1]
+    places = [(order.index(column), role) for role in WITH_RELEASES for column in roles.get(role, ()) if column in order]
+    return max((place for place in places if place[0] < order.index(name)), default=min(places, default=(0, "system")))[1]
 
 
 def _names(text: str, table: NamesTable) -> bool:

@@ -37,24 +37,28 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     try:
         with path.open("rb") as file:
             book = calamine.CalamineWorkbook.from_filelike(file)
-            sheets = {one.name: book.get_sheet_by_name(one.name) for one in book.sheets_metadata if _shown(one) or one.name == name}
+            sheets = {
+                metadata.name: book.get_sheet_by_name(metadata.name)
+                for metadata in book.sheets_metadata
+                if _shown(metadata) or metadata.name == name
+            }
     except (calamine.CalamineError, OSError, ValueError) as error:
         said = "it is password-protected" if isinstance(error, calamine.PasswordError) else str(error).splitlines()[0]
         raise InventoryError(f"the workbook cannot be read: {said}", Place(str(path)), "save the sheet as CSV") from None
-    filled = [one for one, sheet in sheets.items() if sheet.height > 1]
+    filled = [title for title, sheet in sheets.items() if sheet.height > 1]
     if name is not None and name not in sheets:
         near = nearest(name, sheets)
         there = f"available sheets: {', '.join(sheets)}"
         raise InventoryError(f"sheet `{name}` not found", Place(str(path)), f"did you mean `{near}`? {there}" if near else there)
     if not filled:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")
-    chosen = name or max(filled, key=lambda one: (one.endswith("vInfo"), sheets[one].width, -filled.index(one)))
+    chosen = name or max(filled, key=lambda title: (title.endswith("vInfo"), sheets[title].width, -filled.index(title)))
     made = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
     rows = _rows(sheets[chosen])
     with made.open("w", encoding="utf-8", newline="") as text:
         csv.writer(text, lineterminator="\n").writerows([_text(cell) for cell in row] for row in _even(rows))
     rounded = frozenset(place for row in rows for place, cell in enumerate(row) if isinstance(cell, float) and str(cell).endswith(".1"))
-    return Sheet(made, chosen, tuple(one for one in filled if one != chosen), rounded)
+    return Sheet(made, chosen, tuple(title for title in filled if title != chosen), rounded)
 
 
 def _shown(sheet: Any) -> bool:

@@ -21,4 +21,11 @@ def key_text(text: str) -> str:
 
 def quoted(text: str) -> str:
     """Return a double-quoted YAML string with non-printable characters escaped."""
-    return '"' + "".join(f"\\{one}" if one in '"\\' else one if one.isprintable() else f"\\U{ord(one):08X}" for one in text) + '"'
+    return (
+        '"'
+        + "".join(
+            f"\\{character}" if character in '"\\' else character if character.isprintable() else f"\\U{ord(character):08X}"
+            for character in text
+        )
+        + '"'
+    )

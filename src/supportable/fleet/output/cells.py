@@ -61,7 +61,7 @@ def copy_lines(rows: Any) -> bytes:
     from pyarrow import types
 
     cells = (_arrays(column) if types.is_list(column.type) else _as_texts(column) for column in _columns(rows))
-    return _lines([_copy_cells(one) for one in cells], "\t", r"\N")
+    return _lines([_copy_cells(cell) for cell in cells], "\t", r"\N")
 
 
 def _copy_cells(texts: Any) -> Any:
@@ -127,7 +127,7 @@ def _columns(rows: Any) -> list[Any]:
     """Return each column of a table or a batch as one array."""
     import pyarrow
 
-    return [one.combine_chunks() if isinstance(one, pyarrow.ChunkedArray) else one for one in rows.columns]
+    return [column.combine_chunks() if isinstance(column, pyarrow.ChunkedArray) else column for column in rows.columns]
 
 
 def _as_texts(column: Any) -> Any:
@@ -139,7 +139,7 @@ def _as_texts(column: Any) -> Any:
 def _holds(texts: Any, characters: bytes) -> bool:
     """Whether any text holds one of these characters of ASCII."""
     held = bytes(bytes_of(texts))
-    return any(held.find(one) >= 0 for one in characters)
+    return any(held.find(character) >= 0 for character in characters)
 
 
 def _replaced(texts: Any, where: Any, written: Any) -> Any:

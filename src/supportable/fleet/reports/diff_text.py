@@ -27,10 +27,10 @@ def render_diff(found: FleetDiff, width: int = 80, full: bool = False) -> str:
             kind = change.kind
             lines += [CHANGED[kind][0].upper() + CHANGED[kind][1:]]
         lines += counted_line(change.deployments, printable(f"{change.why} For example: {', '.join(change.keys[:3])}."), width)
-    shown = [one for one in found.issuers if full or found.changed is None or one.changes]
+    shown = [issuer for issuer in found.issuers if full or found.changed is None or issuer.changes]
     lines += ["", "By vendor, without assumptions"] if shown else []
-    for one in shown:
-        lines += ["", *_issuer(one, found.says, width)]
+    for difference in shown:
+        lines += ["", *_issuer(difference, found.says, width)]
     if not found.issuers:
         lines += ["", "No policy pack was selected."]
     places = [""] if len(found.reports) == 1 else [f": {printable(side.where)}" for side in (found.before, found.after)]
@@ -44,33 +44,33 @@ def _side(name: str, side: Side, width: int) -> Iterator[str]:
     yield from filled(f"{name}: {printable(side.where)}, checked against {printable(side.packs)} {dates}", width, 0, 2)
 
 
-def _issuer(one: IssuerDiff, says: Mapping[str, str], width: int) -> Iterator[str]:
-    yield printable(issuer_name(one.issuer))
-    moved = sum(change.move.deployments for change in one.changes)
+def _issuer(issuer_diff: IssuerDiff, says: Mapping[str, str], width: int) -> Iterator[str]:
+    yield printable(issuer_name(issuer_diff.issuer))
+    moved = sum(change.move.deployments for change in issuer_diff.changes)
     yield f"  {many(moved)} changed" if moved else "  nothing changed"
-    yield from _levels(one)
-    if one.changes:
-        yield from filled(f"caused by {_owed(owed_in_all(one.changes))}", width, 2, 4)
+    yield from _levels(issuer_diff)
+    if issuer_diff.changes:
+        yield from filled(f"caused by {_owed(owed_in_all(issuer_diff.changes))}", width, 2, 4)
         yield "Level changes"
-    for move, shares in one.changes:
+    for move, shares in issuer_diff.changes:
         words = f"{change_in_words(move)}; caused by {_owed(shares)}; for example `{printable(move.key)}`"
         yield from counted_line(move.deployments, words, width)
-    for kind in (*KINDS, *(kind for kind in one.because if kind not in KINDS)):
-        if one.because.get(kind):
+    for kind in (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS)):
+        if issuer_diff.because.get(kind):
             yield f"Rules responsible for deployments that {kind_of(kind, 2)}"
-            yield from reason_lines(one.because[kind], says, width)
+            yield from reason_lines(issuer_diff.because[kind], says, width)
 
 
 def _owed(shares: Shares) -> str:
     return ", ".join(f"{name} {text}" for name, text in owed(shares))
 
 
-def _levels(one: IssuerDiff) -> Iterator[str]:
+def _levels(issuer_diff: IssuerDiff) -> Iterator[str]:
     """Yield a table with each level's count before and after, and the difference."""
-    names = [level for level, _ in by_level(added_up((one.before, one.after)))]
+    names = [level for level, _ in by_level(added_up((issuer_diff.before, issuer_diff.after)))]
     if names:
         yield f"  {'':<12}{'before':>16}{'after':>16}{'change':>16}"
     for name in names:
-        before, after = one.before.get(name, 0), one.after.get(name, 0)
+        before, after = issuer_diff.before.get(name, 0), issuer_diff.after.get(name, 0)
         change = f"{'+' if after > before else ''}{number(after - before)}"
         yield f"  {level_words(name):<12}{number(before):>16}{number(after):>16}{change:>16}"

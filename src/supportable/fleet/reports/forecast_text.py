@@ -38,8 +38,8 @@ def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -
             lines += [*filled(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, found.says, width)]
     if full or not (brief or no_release(found.report)):
         lines += ["", "By vendor, without assumptions"]
-        for one in found.issuers:
-            lines += ["", *_issuer(one, found, width)]
+        for forecast in found.issuers:
+            lines += ["", *_issuer(forecast, found, width)]
     if not found.issuers:
         lines += ["", "No policy pack was selected."]
     lines += ["", "Inventory data quality", *unread(found.report, width)]
@@ -48,28 +48,28 @@ def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -
     return "\n".join(lines) + "\n"
 
 
-def _issuer(one: IssuerForecast, found: FleetForecast, width: int) -> Iterator[str]:
-    yield printable(issuer_name(one.issuer))
-    drop = next_drop(one)
+def _issuer(issuer_forecast: IssuerForecast, found: FleetForecast, width: int) -> Iterator[str]:
+    yield printable(issuer_name(issuer_forecast.issuer))
+    drop = next_drop(issuer_forecast)
     if drop is not None:
         yield from filled(f"next drop in support: {day_in_words(drop.day)}, {many(drop.falling)}", width, 2, 4)
     else:
-        judged = any(count for _, levels in one.steps for count in levels.values())
-        outlook = "no deployment drops to a lower level" if one.turns else "no changes"
+        judged = any(count for _, levels in issuer_forecast.steps for count in levels.values())
+        outlook = "no deployment drops to a lower level" if issuer_forecast.turns else "no changes"
         yield f"  {outlook} up to {day_in_words(found.until)}" if judged else "  no deployment was checked"
-    yield from _steps(one)
-    for turn in one.turns:
+    yield from _steps(issuer_forecast)
+    for turn in issuer_forecast.turns:
         yield from _turn(turn, found.says, width)
 
 
-def _steps(one: IssuerForecast) -> Iterator[str]:
+def _steps(issuer_forecast: IssuerForecast) -> Iterator[str]:
     """Yield a table with one row per date and one column per level that occurs."""
-    names = [level for level, _ in by_level(added_up(levels for _, levels in one.steps))]
+    names = [level for level, _ in by_level(added_up(levels for _, levels in issuer_forecast.steps))]
     if not names:
         return
-    wide = [max(len(level_words(name)), *(len(number(levels.get(name, 0))) for _, levels in one.steps)) for name in names]
+    wide = [max(len(level_words(name)), *(len(number(levels.get(name, 0))) for _, levels in issuer_forecast.steps)) for name in names]
     yield "  " + "  ".join([f"{'from':<17}", *(f"{level_words(name):>{room}}" for name, room in zip(names, wide, strict=True))])
-    for day, levels in one.steps:
+    for day, levels in issuer_forecast.steps:
         cells = (f"{number(levels.get(name, 0)):>{room}}" for name, room in zip(names, wide, strict=True))
         yield "  " + "  ".join([f"{day_in_words(day):<17}", *cells])
 

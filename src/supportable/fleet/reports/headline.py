@@ -31,7 +31,7 @@ def check_headline(found: FleetCheck) -> str:
     if (unread := no_release(found.report)) is not None and not _any_fails(found.answers):
         return unread
     if found.answers is None:
-        worst = max(found.issuers, key=lambda one: one.levels.get("unsupported", 0), default=None)
+        worst = max(found.issuers, key=lambda issuer: issuer.levels.get("unsupported", 0), default=None)
         below = worst.levels.get("unsupported", 0) if worst is not None else 0
         if worst is None or not below:
             return f"No vendor's policies list any of the {many(whole, noun)} as unsupported."
@@ -133,9 +133,11 @@ def forecast_headline(found: FleetForecast) -> str:
 
 def other_falls(found: FleetForecast) -> list[tuple[str, Turn]]:
     """Return the issuers and dates on which support drops although no release ends, for example because a new rule applies."""
-    ends = {one.day for one in found.losses}
-    falls = [(one.issuer, turn) for one in found.issuers for turn in one.turns if turn.falling and day_from(turn.day, -1) not in ends]
-    return sorted(falls, key=lambda one: (one[1].day, one[0]))
+    ends = {loss.day for loss in found.losses}
+    falls = [
+        (issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.falling and day_from(turn.day, -1) not in ends
+    ]
+    return sorted(falls, key=lambda fall: (fall[1].day, fall[0]))
 
 
 def fall_words(issuer: str, turn: Turn) -> str:
@@ -155,7 +157,7 @@ def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
         ("Not covered by any policy", answers.not_covered),
         ("Assumptions behind the supported results", answers.assumed),
     )
-    return [one for one in titled if one[1]]
+    return [section for section in titled if section[1]]
 
 
 CHANGED = {"worse": "got worse", "open": "more information needed", "better": "improved", "new": "new", "gone": "removed"}
@@ -172,13 +174,13 @@ _CHANGED_VERBS = {
 def diff_headline(found: FleetDiff) -> str:
     """Summarise a comparison in one sentence."""
     if found.changed is None:
-        moved = max((sum(change.move.deployments for change in one.changes) for one in found.issuers), default=0)
+        moved = max((sum(change.move.deployments for change in issuer.changes) for issuer in found.issuers), default=0)
         return f"At least {many(moved, 'cluster')} changed." if moved else "Nothing changed."
     counts: dict[str, int] = {}
-    for one in found.changed:
-        counts[one.kind] = counts.get(one.kind, 0) + one.deployments
+    for change in found.changed:
+        counts[change.kind] = counts.get(change.kind, 0) + change.deployments
     if not counts:
-        return "No answer changed." if any(one.changes for one in found.issuers) else "Nothing changed."
+        return "No answer changed." if any(issuer.changes for issuer in found.issuers) else "Nothing changed."
     told: list[str] = []
     for kind, count in counts.items():
         what = many(count, noun_of(found.reports[-1])) if not told else number(count)

@@ -135,17 +135,17 @@ def render_diff(found: FleetDiff) -> str:
         because=_because,
         shares=_shares,
         wholes=_wholes,
-        levels_of=lambda one: [level for level, _ in by_level(added_up((one.before, one.after)))],
-        some_below=lambda one: any(part < 0 for change in one.changes for part in change.shares),
+        levels_of=lambda difference: [level for level, _ in by_level(added_up((difference.before, difference.after)))],
+        some_below=lambda difference: any(part < 0 for change in difference.changes for part in change.shares),
         owed_words_of={"evidence": "changed inventory", "policy": "changed or new rules", "calendar": "different date"},
     )
 
 
 def _by_standing(answers: FleetAnswers | None) -> dict[str, list[Answered]]:
-    each: dict[str, list[Answered]] = {}
+    by_status: dict[str, list[Answered]] = {}
     for answered, standing in zip(answers.each, answers.standings_of_each, strict=True) if answers is not None else ():
-        each.setdefault(standing, []).append(answered)
-    return each
+        by_status.setdefault(standing, []).append(answered)
+    return by_status
 
 
 def _page(template: str, found: Any, **values: Any) -> str:
@@ -162,24 +162,24 @@ def _bar(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...
 
 def _lasting(found: FleetForecast, day: str) -> tuple[Part, ...]:
     """Return the forecast period as a bar that is in support up to `day` and out of support afterwards."""
-    first, last, until = (date.fromisoformat(one).toordinal() for one in (found.first, day, found.until))
+    first, last, until = (date.fromisoformat(text).toordinal() for text in (found.first, day, found.until))
     return bar((("full", last - first + 1), ("unsupported", until - last)), until - first + 1)
 
 
-def _tone(one: IssuerSummary) -> str:
+def _tone(issuer_summary: IssuerSummary) -> str:
     """Return the colour class of the most common level."""
-    counted = by_level(one.levels)
+    counted = by_level(issuer_summary.levels)
     return _TONES.get(max(counted, key=lambda entry: entry[1])[0], "silent") if counted else "silent"
 
 
-def _levels_shown(one: IssuerForecast) -> list[str]:
+def _levels_shown(issuer_forecast: IssuerForecast) -> list[str]:
     """Return the levels that a forecast has at any time."""
-    return [level for level, _ in by_level(added_up(levels for _, levels in one.steps))]
+    return [level for level, _ in by_level(added_up(levels for _, levels in issuer_forecast.steps))]
 
 
-def _wholes(one: IssuerDiff) -> int:
+def _wholes(issuer_diff: IssuerDiff) -> int:
     """Return the larger of the two totals, so that both bars use the same scale."""
-    return max(sum(one.before.values()), sum(one.after.values()))
+    return max(sum(issuer_diff.before.values()), sum(issuer_diff.after.values()))
 
 
 def _shares(shares: Shares) -> tuple[Part, ...]:
@@ -188,7 +188,7 @@ def _shares(shares: Shares) -> tuple[Part, ...]:
     return bar(zip(OWED_TO, parts, strict=True), sum(parts, Fraction(0)))
 
 
-def _because(one: IssuerDiff) -> Sequence[tuple[str, Any]]:
+def _because(issuer_diff: IssuerDiff) -> Sequence[tuple[str, Any]]:
     """Return the clauses responsible for each kind of change, worst first."""
-    kinds = (*KINDS, *(kind for kind in one.because if kind not in KINDS))
-    return [(kind, one.because[kind]) for kind in kinds if one.because.get(kind)]
+    kinds = (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS))
+    return [(kind, issuer_diff.because[kind]) for kind in kinds if issuer_diff.because.get(kind)]

@@ -39,17 +39,18 @@ def render_forecast(found: FleetForecast) -> str:
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
     calendar.add("x-wr-calname", f"Support dates for {printable(found.where)}")
-    ends = {one.day for one in found.losses}
+    ends = {loss.day for loss in found.losses}
     # An end of support is shown on its last day, so the level drop on the next day gets no second event.
-    told = {turn.day for one in found.issuers for turn in one.turns if day_from(turn.day, -1) not in ends}
+    told = {turn.day for issuer in found.issuers for turn in issuer.turns if day_from(turn.day, -1) not in ends}
     days, noun = sorted({*ends, *told}), noun_of(found.report)
     for day in days:
-        turns = [(one.issuer, turn) for one in found.issuers for turn in one.turns if turn.day == day and day in told]
-        losses = [one for one in found.losses if one.day == day]
+        turns = [(issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.day == day and day in told]
+        losses = [loss for loss in found.losses if loss.day == day]
         event = Event()
-        summary = "; ".join(f"{one.text}: {many(one.deployments, noun)}" for one in losses) or _summary(turns)
+        summary = "; ".join(f"{loss.text}: {many(loss.deployments, noun)}" for loss in losses) or _summary(turns)
         lines = [
-            f"{one.text}: {many(one.deployments, noun)}, {groups_words(one.groups, CLAUSES_SHOWN) or ', '.join(one.keys)}" for one in losses
+            f"{loss.text}: {many(loss.deployments, noun)}, {groups_words(loss.groups, CLAUSES_SHOWN) or ', '.join(loss.keys)}"
+            for loss in losses
         ]
         _fill(
             event,
@@ -104,8 +105,8 @@ def _description(turns: Sequence[tuple[str, Turn]], says: Mapping[str, str]) -> 
 def _because(title: str, reasons: Sequence[Reason], says: Mapping[str, str]) -> Iterator[str]:
     if reasons:
         yield f"  {title}"
-    for one in reasons[:CLAUSES_SHOWN]:
-        said = printable(one.finding).rstrip(".") if one.finding else clause_words(one.clause, says)
-        yield f"  {number(one.deployments)} {said}, for example {printable(one.key)}"
+    for reason in reasons[:CLAUSES_SHOWN]:
+        said = printable(reason.finding).rstrip(".") if reason.finding else clause_words(reason.clause, says)
+        yield f"  {number(reason.deployments)} {said}, for example {printable(reason.key)}"
     if len(reasons) > CLAUSES_SHOWN:
         yield f"  and {many(len(reasons) - CLAUSES_SHOWN, 'more rule')}"

@@ -29,16 +29,16 @@ def render_check(fleet: FleetCheck) -> str:
             "known": fleet.known,
             "deployments": fleet.report.deployments,
             "answers": _answers(fleet.answers) if fleet.answers is not None else None,
-            "ended": [_matter(one) for one in fleet.ended],
-            "losses": [_matter(one) for one in fleet.losses],
+            "ended": [_matter(problem) for problem in fleet.ended],
+            "losses": [_matter(loss) for loss in fleet.losses],
             "issuers": [
                 {
-                    "issuer": one.issuer,
-                    "levels": dict(one.levels),
-                    "failed": _clauses(one.failed, fleet.says),
-                    "unknown": _clauses(one.unknown, fleet.says),
-                    "decides_alone": [{"field": field, "deployments": count} for field, count in one.deciding],
-                    "undecided_searched": one.searched,
+                    "issuer": issuer.issuer,
+                    "levels": dict(issuer.levels),
+                    "failed": _clauses(issuer.failed, fleet.says),
+                    "unknown": _clauses(issuer.unknown, fleet.says),
+                    "decides_alone": [{"field": field, "deployments": count} for field, count in issuer.deciding],
+                    "undecided_searched": issuer.searched,
                     "groups": [
                         {
                             "by": name,
@@ -46,10 +46,10 @@ def render_check(fleet: FleetCheck) -> str:
                                 {"value": group.value, "deployments": group.deployments, "levels": dict(group.levels)} for group in groups
                             ],
                         }
-                        for name, groups in one.groups.items()
+                        for name, groups in issuer.groups.items()
                     ],
                 }
-                for one in fleet.issuers
+                for issuer in fleet.issuers
             ],
             **unread(fleet.report),
         }
@@ -62,7 +62,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         **statuses(answers),
         "in_support": answers.in_support,
         "ended_unless_bought": answers.ended,
-        "matters": [_matter(one) for one in answers.matters],
+        "matters": [_matter(matter) for matter in answers.matters],
         "questions": [{"text": text, "deployments": count} for text, count in answers.questions],
         "groups": [
             {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
@@ -70,7 +70,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         ],
         "not_covered": [{"text": text, "deployments": count} for text, count in answers.not_covered],
         "assumed": [{"text": text, "deployments": count} for text, count in answers.assumed],
-        "each": [one._asdict() for one in answers.each] or None,
+        "each": [answered._asdict() for answered in answers.each] or None,
     }
 
 
@@ -79,11 +79,11 @@ def statuses(answers: FleetAnswers) -> dict[str, Any]:
     return {"statuses": dict(answers.statuses), "conditional": answers.conditional}
 
 
-def _matter(one: Matter | Loss) -> dict[str, Any]:
+def _matter(item: Matter | Loss) -> dict[str, Any]:
     """Convert a problem or an end of support to plain values."""
-    groups = [{"value": name, "deployments": count} for name, count in one.groups]
-    told = {name: value for name, value in one._asdict().items() if name != "also"}
-    return {**told, "keys": list(one.keys), "groups": groups}
+    groups = [{"value": name, "deployments": count} for name, count in item.groups]
+    told = {name: value for name, value in item._asdict().items() if name != "also"}
+    return {**told, "keys": list(item.keys), "groups": groups}
 
 
 def render_forecast(found: FleetForecast) -> str:
@@ -97,11 +97,11 @@ def render_forecast(found: FleetForecast) -> str:
             "known": found.known,
             "deployments": found.report.deployments,
             "answers": statuses(found.answers) if found.answers is not None else None,
-            "losses": [_matter(one) for one in found.losses],
+            "losses": [_matter(loss) for loss in found.losses],
             "issuers": [
                 {
-                    "issuer": one.issuer,
-                    "steps": [{"from": day, "levels": dict(levels)} for day, levels in one.steps],
+                    "issuer": issuer.issuer,
+                    "steps": [{"from": day, "levels": dict(levels)} for day, levels in issuer.steps],
                     "turns": [
                         {
                             "day": turn.day,
@@ -110,10 +110,10 @@ def render_forecast(found: FleetForecast) -> str:
                             "falls_because": _reasons(turn.falls_because, found.says),
                             "others_because": _reasons(turn.others_because, found.says),
                         }
-                        for turn in one.turns
+                        for turn in issuer.turns
                     ],
                 }
-                for one in found.issuers
+                for issuer in found.issuers
             ],
             **unread(found.report),
         }
@@ -127,17 +127,17 @@ def render_diff(found: FleetDiff) -> str:
             "schema": DIFF_SCHEMA,
             "before": _side(found.before),
             "after": _side(found.after),
-            "changed": None if found.changed is None else [{**one._asdict(), "keys": list(one.keys)} for one in found.changed],
+            "changed": None if found.changed is None else [{**change._asdict(), "keys": list(change.keys)} for change in found.changed],
             "issuers": [
                 {
-                    "issuer": one.issuer,
-                    "before": dict(one.before),
-                    "after": dict(one.after),
-                    "changes": [{**_move(move), "owed_to": _shares(shares)} for move, shares in one.changes],
-                    "owed_to": _shares(owed_in_all(one.changes)),
-                    "because": [{"kind": kind, "clauses": _reasons(reasons, found.says)} for kind, reasons in one.because.items()],
+                    "issuer": issuer.issuer,
+                    "before": dict(issuer.before),
+                    "after": dict(issuer.after),
+                    "changes": [{**_move(move), "owed_to": _shares(shares)} for move, shares in issuer.changes],
+                    "owed_to": _shares(owed_in_all(issuer.changes)),
+                    "because": [{"kind": kind, "clauses": _reasons(reasons, found.says)} for kind, reasons in issuer.because.items()],
                 }
-                for one in found.issuers
+                for issuer in found.issuers
             ],
             "inventories": [{"deployments": report.deployments, **unread(report)} for report in found.reports],
         }
@@ -148,7 +148,9 @@ def document(tree: Mapping[str, Any]) -> str:
     """Serialise a tree as JSON, escaping control characters."""
     written = json.dumps(tree, indent=2, ensure_ascii=False)
     if not written.replace("\n", "").isprintable():
-        written = "".join(one if one == "\n" or one.isprintable() else json.dumps(one)[1:-1] for one in written)
+        written = "".join(
+            character if character == "\n" or character.isprintable() else json.dumps(character)[1:-1] for character in written
+        )
     return written + "\n"
 
 
@@ -158,8 +160,14 @@ def _clauses(ranked: Ranked, says: Mapping[str, str]) -> list[dict[str, Any]]:
 
 def _reasons(reasons: Iterable[Reason], says: Mapping[str, str]) -> list[dict[str, Any]]:
     return [
-        {"clause": one.clause, "says": says.get(one.clause, ""), "deployments": one.deployments, "key": one.key, "finding": one.finding}
-        for one in reasons
+        {
+            "clause": reason.clause,
+            "says": says.get(reason.clause, ""),
+            "deployments": reason.deployments,
+            "key": reason.key,
+            "finding": reason.finding,
+        }
+        for reason in reasons
     ]
 
 
@@ -184,9 +192,9 @@ def unread(report: Any) -> dict[str, Any]:
     return {
         "rows": report.rows,
         "rows_set_aside": report.rows_set_aside,
-        "set_aside": [{"place": str(one.place), "reason": one.reason} for one in report.set_aside],
+        "set_aside": [{"place": str(skipped.place), "reason": skipped.reason} for skipped in report.set_aside],
         "reasons": [{"reason": reason, "rows": count} for reason, count in report.reasons],
-        "unknown_names": [{"column": one.column, "text": one.text, "rows": one.rows} for one in report.unknown_names],
+        "unknown_names": [{"column": name.column, "text": name.text, "rows": name.rows} for name in report.unknown_names],
         "unknown_cells": report.unknown_cells,
         "duplicates": report.duplicates,
         "columns_not_mapped": list(report.columns_not_mapped),

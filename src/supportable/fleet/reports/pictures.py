@@ -55,10 +55,10 @@ class Curve(NamedTuple):
     @property
     def digits(self) -> int:
         """The length of the longest number on the vertical axis."""
-        return max((len(one.text) for one in self.counts), default=1)
+        return max((len(label.text) for label in self.counts), default=1)
 
 
-def curve(one: IssuerForecast, first: str, until: str) -> Curve:
+def curve(issuer_forecast: IssuerForecast, first: str, until: str) -> Curve:
     """Lay out one issuer's forecast between two dates."""
     start, end = date.fromisoformat(first), date.fromisoformat(until)
     span = max(1, (end - start).days)
@@ -66,11 +66,11 @@ def curve(one: IssuerForecast, first: str, until: str) -> Curve:
     def across(day: str) -> int:
         return percent((date.fromisoformat(day) - start).days, span)
 
-    steps = [(across(day), levels) for day, levels in one.steps]
+    steps = [(across(day), levels) for day, levels in issuer_forecast.steps]
     whole = max((sum(levels.values()) for _, levels in steps), default=0)
     edges = [*(at for at, _ in steps[1:]), 100_000]
     blocks = tuple(block for (at, levels), until_at in zip(steps, edges, strict=False) for block in _column(levels, whole, at, until_at))
-    marks = _marks([(across(turn.day), turn.falling > 0) for turn in one.turns])
+    marks = _marks([(across(turn.day), turn.falling > 0) for turn in issuer_forecast.turns])
     lasting = steps[-1][1] if steps else {}
     return Curve(
         blocks=blocks,
@@ -128,7 +128,7 @@ def _beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:
 def _within(steps: Sequence[_Step], edges: Sequence[int], whole: int, lasting: Mapping[str, int]) -> Iterable[Label]:
     """Yield a label for each level that no longer occurs at the end, if there is room."""
     bands = [{level: (foot, top) for level, foot, top in _heights(levels, whole)} for _, levels in steps]
-    for level in (one for one in LEVELS if not lasting.get(one)):
+    for level in (level for level in LEVELS if not lasting.get(level)):
         best, label = 0, None
         for first, (at, _) in enumerate(steps):
             foot, top = 0, 100_000

@@ -32,25 +32,29 @@ def render(planned: FleetPlanned) -> str:
                 "deployments": planned.planned,
                 "configurations": sum(planned.outcomes.values()),
                 "outcomes": [
-                    {"outcome": one, "configurations": planned.outcomes[one], "deployments": planned.deployments[one]} for one in OUTCOMES
+                    {"outcome": outcome, "configurations": planned.outcomes[outcome], "deployments": planned.deployments[outcome]}
+                    for outcome in OUTCOMES
                 ],
             },
             "until": planned.until,
             "nothing_to_change": planned.lasting,
-            "schedule": [{**one._asdict(), "why": _counted(one.why), "groups": _counted(one.groups)} for one in planned.jobs],
+            "schedule": [{**job._asdict(), "why": _counted(job.why), "groups": _counted(job.groups)} for job in planned.jobs],
             "ends_early": _counted(planned.short),
             "offers": _counted(planned.offers),
             "questions": _counted(planned.asks),
             "find_out_first": [{"field": field, "deployments": count} for field, count in planned.first],
-            "order": {"by": "greedy", "rounds": [_lift(one) for one in planned.lifts]},
-            "alone": [{"changes": [_change(change) for change in one.changes], "deployments": one.deployments} for one in planned.alone],
+            "order": {"by": "greedy", "rounds": [_lift(lift) for lift in planned.lifts]},
+            "alone": [
+                {"changes": [_change(change) for change in way_set.changes], "deployments": way_set.deployments}
+                for way_set in planned.alone
+            ],
             "not_lifted": [
                 {
-                    "clauses": [{"clause": clause, "says": planned.says.get(clause, "")} for clause in one.clauses],
-                    "deployments": one.deployments,
-                    "key": one.key,
+                    "clauses": [{"clause": clause, "says": planned.says.get(clause, "")} for clause in blocker.clauses],
+                    "deployments": blocker.deployments,
+                    "key": blocker.key,
                 }
-                for one in planned.blocked
+                for blocker in planned.blocked
             ],
             **unread(planned.report),
         }
@@ -62,14 +66,14 @@ def _counted(texts: Groups) -> list[dict[str, Any]]:
 
 
 def _lift(lift: Lift) -> dict[str, Any]:
-    one = lift.round
+    step = lift.round
     return {
         "changes": [_told(told) for told in lift.changes],
-        "lifts": one.lifts,
-        "lifted_so_far": one.in_all,
-        "points": one.points,
-        "changes_so_far": one.steps,
-        "best_of_so_many": {"lifts": one.most, "changes": [_change(change) for change in one.best]} if one.most is not None else None,
+        "lifts": step.lifts,
+        "lifted_so_far": step.in_all,
+        "points": step.points,
+        "changes_so_far": step.steps,
+        "best_of_so_many": {"lifts": step.most, "changes": [_change(change) for change in step.best]} if step.most is not None else None,
     }
 
 

@@ -23,7 +23,7 @@ def render(planned: FleetPlanned, width: int = 80) -> str:
     for title, jobs in by_day(planned):
         lines += ["", title]
         for job in jobs[:SHOWN]:
-            lines += _counted(job.deployments, " ".join(f"{one}." for one in job.steps), width)
+            lines += _counted(job.deployments, " ".join(f"{step}." for step in job.steps), width)
             for text in filter(None, (why(job), takes(job), which(job))):
                 lines += filled(printable(text), width, _COUNT + 4, _COUNT + 6)
         lines += _more(len(jobs))

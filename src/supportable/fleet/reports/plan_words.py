@@ -77,7 +77,7 @@ def change_words(told: ChangeReport) -> str:
 
 def head(planned: FleetPlanned) -> str:
     """Describe the inventory, date and target of the plan."""
-    whom = f" by {joined([issuer_name(one) for one in planned.named])}" if planned.named else ""
+    whom = f" by {joined([issuer_name(issuer) for issuer in planned.named])}" if planned.named else ""
     aim = f"{planned.level} support{whom} until {day_in_words(planned.until)}"
     return f"{printable(planned.where)}, {days_in_words(planned.as_of, planned.known)}. Target: {aim}."
 
@@ -86,7 +86,7 @@ def headline(planned: FleetPlanned) -> str:
     """Summarise the plan in one sentence."""
     noun = noun_of(planned.report)
     whole = many(planned.report.deployments, noun)
-    now = sum(one.deployments for one in planned.jobs if one.by is None)
+    now = sum(job.deployments for job in planned.jobs if job.by is None)
     later = planned.lifted - now
     now += sum(count for _, count, _ in planned.waiting)
     if not planned.jobs and not now:
@@ -107,7 +107,7 @@ def beside(planned: FleetPlanned) -> Iterator[str]:
     """Yield sentences about the remaining clusters and the skipped rows."""
     if planned.lasting:
         yield f"No change is needed for {number(planned.lasting)}."
-    yield from (words.format(number(planned.deployments[one])) for one, words in _OTHERS.items() if planned.deployments[one])
+    yield from (words.format(number(planned.deployments[outcome])) for outcome, words in _OTHERS.items() if planned.deployments[outcome])
     silent = planned.report.deployments - planned.planned - planned.lasting
     if silent:
         yield f"The selected policies do not cover {number(silent)}."
@@ -119,7 +119,7 @@ def beside(planned: FleetPlanned) -> Iterator[str]:
 
 def by_day(planned: FleetPlanned) -> list[tuple[str, list[Job]]]:
     """Group the jobs under headings with their due dates."""
-    return [(f"By {day_in_words(day)}" if day else "Now", list(jobs)) for day, jobs in groupby(planned.jobs, key=lambda one: one.by)]
+    return [(f"By {day_in_words(day)}" if day else "Now", list(jobs)) for day, jobs in groupby(planned.jobs, key=lambda job: job.by)]
 
 
 def why(job: Job) -> str:
@@ -142,7 +142,9 @@ def which(job: Job) -> str:
 
 def lists(planned: FleetPlanned) -> list[tuple[str, Groups]]:
     """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
-    walls = tuple((f"{' '.join(one.walls)} For example: {printable(one.key)}.".strip(), one.deployments) for one in planned.blocked)
+    walls = tuple(
+        (f"{' '.join(blocker.walls)} For example: {printable(blocker.key)}.".strip(), blocker.deployments) for blocker in planned.blocked
+    )
     waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in planned.waiting)
     found = (
         ("Change needed now, but more information is needed to plan it", waiting),
@@ -151,4 +153,4 @@ def lists(planned: FleetPlanned) -> list[tuple[str, Groups]]:
         ("Extended support", planned.offers),
         ("More information needed", planned.asks),
     )
-    return [one for one in found if one[1]]
+    return [section for section in found if section[1]]

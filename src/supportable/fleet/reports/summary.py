@@ -71,7 +71,7 @@ def whole_row(answers: FleetAnswers) -> Row:
 def owner_rows(answers: FleetAnswers) -> list[Row]:
     """Return one row per owner, most problems first; empty if there are fewer than two."""
     rows = [_row(name, counts) for name, counts in answers.standings_by_group.items()]
-    return sorted(rows, key=lambda one: (-one.failing, -one.whole, one.name or "")) if len(rows) > 1 else []
+    return sorted(rows, key=lambda row: (-row.failing, -row.whole, row.name or "")) if len(rows) > 1 else []
 
 
 def cut(rows: list[Row], shown: int) -> list[Row]:
@@ -79,7 +79,7 @@ def cut(rows: list[Row], shown: int) -> list[Row]:
     if len(rows) <= shown:
         return rows
     others = rows[shown - 1 :]
-    return [*rows[: shown - 1], _row(many(len(others), "other"), added_up(one.counts for one in others))]
+    return [*rows[: shown - 1], _row(many(len(others), "other"), added_up(row.counts for row in others))]
 
 
 def unbroken(prose: str) -> str:
@@ -123,7 +123,7 @@ def terms(action: Action) -> Iterator[str]:
 def left_out(actions: Actions, noun: str) -> Iterator[str]:
     """Yield sentences on how many deployments the top actions cover, and which were not planned."""
     shown, others = actions.ranked[:ACTIONS_SHOWN], actions.ranked[ACTIONS_SHOWN:]
-    helped, later = (sum(one.deployments for one in some) for some in (shown, others))
+    helped, later = (sum(action.deployments for action in some) for some in (shown, others))
     needs = f"{many(actions.needing, noun)} need{'s' if actions.needing == 1 else ''} work now or by {day_in_words(actions.until)}"
     yield f"{needs}. The actions above cover {number(helped)}, each counted once." if shown else f"{needs}."
     if others:
@@ -133,5 +133,5 @@ def left_out(actions: Actions, noun: str) -> Iterator[str]:
     if actions.unplanned:
         which = "them" if actions.unplanned == actions.needing else f"{number(actions.unplanned)} with rare configurations"
         yield f"To save time, no plan or estimate was made for {which}; use `supportable fleet plan`."
-    if any(one.hours for one in shown):
+    if any(action.hours for action in shown):
         yield f"Effort figures are our estimates, not the vendor's, summed over all {noun}s."

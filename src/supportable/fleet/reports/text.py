@@ -38,8 +38,8 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
     lines += ["", *_answers(fleet, width)]
     if full or fleet.answers is None:
         lines += ["", "By vendor, without assumptions"]
-        for one in fleet.issuers:
-            lines += ["", *_issuer(one, fleet.says, width)]
+        for issuer in fleet.issuers:
+            lines += ["", *_issuer(issuer, fleet.says, width)]
     if not fleet.issuers:
         lines += ["", "No policy pack was selected."]
     lines += ["", "Inventory data quality", *unread(fleet.report, width)]
@@ -66,9 +66,9 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
     answers = fleet.answers
     if answers is not None:
         whole = sum(answers.statuses.values())
-        for one, count in shown_apart(answers).items():
+        for status, count in shown_apart(answers).items():
             if count:
-                yield f"  {number(count):>12}  {share(count, whole):>7}  {STATUS_WORDS[one]}"
+                yield f"  {number(count):>12}  {share(count, whole):>7}  {STATUS_WORDS[status]}"
     matters = fleet.ended if answers is None else answers.matters
     if matters:
         yield "Problems"
@@ -91,8 +91,10 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
 
 def loss_lines(losses: Iterable[Loss], width: int) -> Iterator[str]:
     """Yield each end of support with the number of affected deployments."""
-    for one in losses:
-        yield from counted_line(one.deployments, printable(f"{day_in_words(one.day)}: {one.text}. {_whose(one.groups, one.keys)}"), width)
+    for loss in losses:
+        yield from counted_line(
+            loss.deployments, printable(f"{day_in_words(loss.day)}: {loss.text}. {_whose(loss.groups, loss.keys)}"), width
+        )
 
 
 def _whose(groups: Groups, keys: Sequence[str]) -> str:
@@ -113,9 +115,9 @@ def clause_words(clause: str, says: Mapping[str, str]) -> str:
 
 def reason_lines(reasons: Sequence[Reason], says: Mapping[str, str], width: int) -> Iterator[str]:
     """Yield the clauses responsible for a change, each with an example deployment."""
-    for one in reasons[:SHOWN]:
-        words = printable(one.finding) if one.finding else clause_words(one.clause, says)
-        yield from counted_line(one.deployments, f"{words.rstrip('.')}; for example `{printable(one.key)}`", width)
+    for reason in reasons[:SHOWN]:
+        words = printable(reason.finding) if reason.finding else clause_words(reason.clause, says)
+        yield from counted_line(reason.deployments, f"{words.rstrip('.')}; for example `{printable(reason.key)}`", width)
     yield from _more(reasons)
 
 
@@ -126,35 +128,35 @@ def level_lines(levels: Iterable[tuple[str, int]], whole: int) -> Iterator[str]:
             yield f"  {number(count):>12}  {share(count, whole):>7}  {level_words(level)}"
 
 
-def _issuer(one: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
-    whole = sum(one.levels.values())
-    yield printable(issuer_name(one.issuer))
+def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
+    whole = sum(issuer_summary.levels.values())
+    yield printable(issuer_name(issuer_summary.issuer))
     if not whole:
         yield "  no deployment was checked"
-    yield from level_lines(one.levels.items(), whole)
-    if one.failed:
+    yield from level_lines(issuer_summary.levels.items(), whole)
+    if issuer_summary.failed:
         yield "Failed requirements"
-        for clause, count in one.failed[:SHOWN]:
+        for clause, count in issuer_summary.failed[:SHOWN]:
             said = printable(says.get(clause, ""))
             yield from counted_line(count, f"{printable(clause)} not met{': ' if said else ''}{said}", width)
-        yield from _more(one.failed)
-    undecided = one.levels.get("undecided", 0)
+        yield from _more(issuer_summary.failed)
+    undecided = issuer_summary.levels.get("undecided", 0)
     if undecided:
         yield "Requirements that could not be checked"
-        for clause, count in one.unknown[:SHOWN]:
+        for clause, count in issuer_summary.unknown[:SHOWN]:
             yield from counted_line(count, f"{printable(clause)} not checked", width)
-        yield from _more(one.unknown)
-    if undecided and one.searched:
+        yield from _more(issuer_summary.unknown)
+    if undecided and issuer_summary.searched:
         yield "Facts to collect next"
-        for field, count in one.deciding[:SHOWN]:
-            text = f"{printable(field)} alone would decide {share(count, one.searched)} of the undecided results"
+        for field, count in issuer_summary.deciding[:SHOWN]:
+            text = f"{printable(field)} alone would decide {share(count, issuer_summary.searched)} of the undecided results"
             yield from counted_line(count, text, width)
-        if not one.deciding:
+        if not issuer_summary.deciding:
             yield from filled("no single fact decides any of them; `-o` lists the facts needed for each deployment", width, 2, 4)
-        if one.searched < undecided:
-            text = f"computed for {number(one.searched)} of {number(undecided)} undecided; the rest have too many distinct configurations"
+        if issuer_summary.searched < undecided:
+            text = f"computed for {number(issuer_summary.searched)} of {number(undecided)} undecided; the rest have too many distinct configurations"
             yield from filled(text, width, 2, 4)
-    for name, groups in one.groups.items():
+    for name, groups in issuer_summary.groups.items():
         yield from _groups(name, groups, width)
 
 

@@ -71,6 +71,6 @@ def turn_words(turn: Turn) -> str:
     return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in kinds_of(turn.moves)) or "no changes"
 
 
-def next_drop(one: IssuerForecast) -> Turn | None:
+def next_drop(issuer_forecast: IssuerForecast) -> Turn | None:
     """Return the first date on which any deployment drops to a lower level."""
-    return next((turn for turn in one.turns if turn.falling), None)
+    return next((turn for turn in issuer_forecast.turns if turn.falling), None)
