@@ -254,14 +254,14 @@ def show(found: list[dict[str, Any]]) -> None:
     heads = ["policy", "rows", "hash scan s", "tables s", "x hash scan", "plain SQL s", "million rows/s", "compiled loop rows/s"]
     heads += ["zen rows/s", "x zen", "peak MB, scan", "peak MB, tables", "wrong rows", "checksums"]
     print("| " + " | ".join(heads) + " |\n|" + "---|" * len(heads))
-    for measurement in found:
-        zen = measurement["zen_rows_s"]
+    for result in found:
+        zen = result["zen_rows_s"]
         cells = [
-            measurement["policy"], f"{measurement['rows']:,}", f"{measurement['scan_s']:.2f}", f"{measurement['tables_s']:.2f}", f"{measurement['ratio']:.2f}",
-            f"{measurement['sql_s']:.2f}", f"{measurement['tables_rows_s'] / 1e6:.2f}", f"{measurement['loop_rows_s']:,.0f}",
-            f"{zen:,.0f}" if zen else "-", f"{measurement['tables_rows_s'] / zen:.0f}" if zen else "-",
-            *(f"{measurement[peak]:.0f}" if measurement[peak] else "-" for peak in ("peak_scan", "peak_tables")),
-            str(measurement["wrong"]), "equal" if measurement["sums_equal"] else "DIFFER",
+            result["policy"], f"{result['rows']:,}", f"{result['scan_s']:.2f}", f"{result['tables_s']:.2f}", f"{result['ratio']:.2f}",
+            f"{result['sql_s']:.2f}", f"{result['tables_rows_s'] / 1e6:.2f}", f"{result['loop_rows_s']:,.0f}",
+            f"{zen:,.0f}" if zen else "-", f"{result['tables_rows_s'] / zen:.0f}" if zen else "-",
+            *(f"{result[peak]:.0f}" if result[peak] else "-" for peak in ("peak_scan", "peak_tables")),
+            str(result["wrong"]), "equal" if result["sums_equal"] else "DIFFER",
         ]  # fmt: skip
         print("| " + " | ".join(cells) + " |")
     print("\n| goal | measured |\n|---|---|")

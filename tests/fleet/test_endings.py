@@ -48,23 +48,24 @@ def forecast(asked):
 def test_a_release_ends_for_each_cluster_that_has_it(forecast):
     """This includes clusters that are already unsupported or mostly unknown; one with two nodes counts once."""
     assert [(loss.day, loss.text, loss.keys, loss.groups) for loss in forecast.losses] == [
-        ("2027-01-12", "Windows Server 2016 leaves support", ("A", "B"), (("Contoso", 1), ("Fabrikam", 1))),
-        ("2027-10-12", "SQL Server 2017 leaves support", ("C",), (("Fabrikam", 1),)),
+        ("2027-01-12", "Windows Server 2016 reaches end of support", ("A", "B"), (("Contoso", 1), ("Fabrikam", 1))),
+        ("2027-10-12", "SQL Server 2017 reaches end of support", ("C",), (("Fabrikam", 1),)),
     ]
 
 
 def test_every_form_of_a_forecast_names_the_loss(forecast):
     """Text, page, calendar and JSON say the same of the same day."""
-    said = "Windows Server 2016 leaves support on 12 January 2027, affecting 2 clusters of 2 customers"
+    said = "Windows Server 2016 reaches end of support on 12 January 2027, affecting 2 clusters of 2 customers"
     assert said in " ".join(over_time.render_forecast(forecast, "text", 100).split())
     assert f"<h1>{said}.</h1>" in over_time.render_forecast(forecast, "html", 100)
     calendar = over_time.render_forecast(forecast, "ics", 100).replace("\r\n ", "")
-    assert "SUMMARY:Windows Server 2016 leaves support: 2 clusters\r\nDTSTART;VALUE=DATE:20270112" in calendar
+    assert "SUMMARY:Windows Server 2016 reaches end of support: 2 clusters\r\nDTSTART;VALUE=DATE:20270112" in calendar
     assert json.loads(over_time.render_forecast(forecast, "json", 100))["losses"][0]["deployments"] == 2
     page = over_time.render_forecast(forecast, "html", 100).partition("<details")[0]
     assert "in support until 12 January 2027" in page
-    assert "2027-01-13" not in page + calendar + over_time.render_forecast(forecast, "text", 100)
-    assert "2027-01-13" in over_time.render_forecast(forecast, "text", 100, full=True)
+    shown = page + calendar + " ".join(over_time.render_forecast(forecast, "text", 100).split())
+    assert not any(day in shown for day in ("13 January 2027", "2027-01-13", "20270113"))
+    assert "13 January 2027" in over_time.render_forecast(forecast, "text", 100, full=True)
 
 
 def test_a_level_drop_without_an_end_of_support_is_also_reported(forecast):
@@ -78,7 +79,7 @@ def test_support_that_was_bought_ends_too(asked):
     bought.write_text(MAPPING.replace("WSFC", "WSFC, workload.extended_support: ESU"), encoding="utf-8")
     found = judging.check_fleet(asked._replace(mapping=bought, different_max=3), None, lambda _: None, None)
 
-    assert ("2027-07", "SQL Server 2014 leaves Extended Security Updates", ("B",)) in [
+    assert ("2027-07", "SQL Server 2014 reaches end of Extended Security Updates", ("B",)) in [
         (loss.day[:7], loss.text, loss.keys) for loss in found.losses
     ]
     assert "More than 3 clusters differ" in judging.render(found, "html", 100)
@@ -91,7 +92,7 @@ def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
 
     assert found.answers is not None and sum(found.answers.statuses.values()) == 4
     assert "1 of 4 clusters is not supported, 1 is past end of support unless extended support was bought." in text
-    assert "Next: Windows Server 2016 leaves support on 12 January 2027" in text
+    assert "Next: Windows Server 2016 reaches end of support on 12 January 2027" in text
     ended = {problem.text: problem.groups for problem in found.ended}
     assert ended["Support for Windows Server 2012 R2 ended on 10 October 2023."] == (("Fabrikam", 1),)
     assert any(matter.text.startswith("Support for SQL Server 2014 ended") for matter in found.answers.matters)
@@ -123,4 +124,4 @@ def test_each_deployment_has_a_row_with_its_answer(asked, tmp_path):
     alone = judging.explain_key(asked, "A", None).answer
     assert (rows[0]["headline"], set(rows[0]["assumed"])) == (alone.headline, {assumption.text for assumption in alone.assumed})
     assert rows[0]["assumed"] and dict(found.answers.assumed) == dict.fromkeys(rows[0]["assumed"], 1)
-    assert rows[0]["until"] == "2027-01-12" and rows[0]["ends"] == "Windows Server 2016 leaves support"
+    assert rows[0]["until"] == "2027-01-12" and rows[0]["ends"] == "Windows Server 2016 reaches end of support"

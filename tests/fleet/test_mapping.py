@@ -28,7 +28,7 @@ WRONG = {
     HEAD + "  a: {field: cluster.service, values: {x: mcss}}\n": ("`mcss` is not a value of `cluster.service`", "did you mean `mscs`?"),
     HEAD + "  a: {field: cluster.service, values: {x: mscs, X: lifekeeper}}\n": ("the word `X` appears twice", ""),
     HEAD + "  a: {field: cluster.service, values: {x: mscs}, absent: [X]}\n": ("`x` has two meanings in the column `a`", ""),
-    HEAD + "  a: {names: product}\n": ("`product` is not a table of names", "did you mean `products`?"),
+    HEAD + "  a: {names: product}\n": ("`product` is not a name table", "did you mean `products`?"),
     HEAD + "  a: {names: products, field: cluster.name}\n": ("needs exactly one of `field`, `names` and `each`", ""),
     HEAD + "  a: {names: products, absent: [x]}\n": ("`absent` applies only to a column with `field`", ""),
     HEAD + "  a: {field: cluster.name, item: 1}\n": ("`item` cannot be used", ""),

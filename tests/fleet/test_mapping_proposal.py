@@ -94,7 +94,7 @@ EXPORTS = {
     "a total below the machines": (
         "Client;Grappes;Serveur;OS;Validation\nX;A;a;RHEL 9;OK\nX;A;b;RHEL 9;voir Jean\nTotal;;2;;\n",
         {"A": {"a": "rhel-9", "b": "rhel-9"}},
-        ("1 cluster of 2 rows\n", '# not known: "voir Jean" 1'),
+        ("1 cluster of 2 rows\n", '# not recognised: "voir Jean" 1'),
     ),
     "a column a node": ("Cluster,Node 1,Node 2,Node 3,OS\nA,a,b,,RHEL 9\n", {"A": {"a": "rhel-9", "b": "rhel-9"}}, ()),
     "a language that is not known": (

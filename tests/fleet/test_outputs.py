@@ -602,18 +602,18 @@ def test_a_file_that_is_not_a_database_is_reported(output):
 @pytest.mark.parametrize(
     ("where", "part"),
     [
-        ("out.xlsx", "ending"),
-        ("out", "ending"),
-        ("", "ending"),
-        ("out.parquet.gz", "ending"),
-        ("out.json", "ending"),
-        ("mysql://{}/d#t", "ending"),
+        ("out.xlsx", "extension"),
+        ("out", "extension"),
+        ("", "extension"),
+        ("out.parquet.gz", "extension"),
+        ("out.json", "extension"),
+        ("mysql://{}/d#t", "extension"),
         ("duckdb:out.db", "no table"),
         ("sqlite:#t", "no table"),
         ("sqlite:out.db#a.b.c", "is not a valid table name"),
         ("duckdb:out.db#.t", "is not a valid table name"),
-        ("sqlite:out.db#other.t", "no schema"),
-        ("duckdb:out.db#other.t", "no schema"),
+        ("sqlite:out.db#other.t", "schema `other` does not exist"),
+        ("duckdb:out.db#other.t", "schema `other` does not exist"),
         ("postgresql://{}/d", "no table"),
         ("postgresql://{}/d#" + "t" * 64, "limited to 63 bytes"),
     ],
@@ -695,7 +695,7 @@ def test_the_command_writes_a_table(command, tmp_path):
     with closing(sqlite3.connect(tmp_path / "o.db")) as connection:
         assert connection.execute("SELECT key FROM verdicts ORDER BY key").fetchall() == [("a",), ("b",)]
     done = command(*line)
-    assert done.returncode == 1 and "holds rows\nhint: " in done.stderr and "Traceback" not in done.stderr
+    assert done.returncode == 1 and "is not empty\nhint: " in done.stderr and "Traceback" not in done.stderr
     assert sorted(path.name for path in tmp_path.iterdir()) == ["i.csv", "m.yaml", "o.db"]
 
 

@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from sample_fleet import write_sample
+from supportable.answer.sentences import day_in_words
 from supportable.facts.dates import day_from
 from supportable.fleet.judging import Asked, check_fleet
 from supportable.fleet.over_time import diff_fleets, forecast_fleet, render_forecast
@@ -187,7 +188,7 @@ def test_a_forecast_is_written_in_every_format(inventory, forecast, command, tmp
     lasts = {day_from(loss["day"], 1): loss["day"] for loss in said["losses"]}
     for form in ("text", "html"):
         text = render_forecast(forecast, form, 80, full=True)
-        assert all(day in text for day in days)
+        assert all(day_in_words(day) in text for day in days)
     dates = ["--as-of", forecast.first, "--known", KNOWN, "--until", forecast.until]
     told = command("fleet", "forecast", inventory[0], "--mapping", inventory[1], *dates, "--format", "ics", "-o", tmp_path / "days.ics")
     assert told.returncode == 0, told.stderr

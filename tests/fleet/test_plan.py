@@ -224,4 +224,4 @@ def test_unplanned_configurations_are_counted(inventory, monkeypatch):
     monkeypatch.setattr(fleet_plan, "CONFIGURATIONS_MAX", 1)
     found = plan_fleet(Asked(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)
 
-    assert f"For {found.deployments['not searched']} no plan was made" in render(found, "text", 200)
+    assert f"For {found.deployments['not searched']}, no plan was made" in render(found, "text", 200)

@@ -19,9 +19,9 @@ def compared(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple
     """Return the changes, worst and most frequent first."""
     found: dict[tuple[str, str], list[str]] = {}
     for key in (*before, *(key for key in after if key not in before)):
-        told = change_between(before.get(key), after.get(key))
-        if told is not None:
-            found.setdefault(told, []).append(key)
+        difference = change_between(before.get(key), after.get(key))
+        if difference is not None:
+            found.setdefault(difference, []).append(key)
     made = [Changed(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in found.items()]
     return tuple(sorted(made, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 

@@ -39,7 +39,7 @@ def _current(findings: Sequence[Problem], life_cycles: Container[str]) -> list[P
 def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str] = ()) -> FleetAnswers:
     """Count deployments by status, problem, question and assumption. `life_cycles` holds the ids of the life-cycle clauses."""
     statuses, standings, questions, uncovered, assumed = (Counter[str]() for _ in range(5))
-    matters: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}
+    problems: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}
     worst: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}
     also: dict[tuple[str, str | None], Counter[str]] = {}
     groups: dict[str, Counter[str]] = {}
@@ -56,7 +56,7 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
                 groups.setdefault(name, Counter())[answer.status] += own
         findings = _current(answer.findings, life_cycles)
         for finding in findings:
-            matters.setdefault((finding.text, finding.unless), []).append((finding, alike))
+            problems.setdefault((finding.text, finding.unless), []).append((finding, alike))
         if (first := worst_finding(answer)) is not None:
             worst.setdefault((first.text, first.unless), []).append((first, alike))
             also.setdefault((first.text, first.unless), Counter()).update(
@@ -71,7 +71,7 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
             conditional.update(alike.labels if answer.conditions else {})
     return FleetAnswers(
         statuses={status: statuses[status] for status in STATUSES},
-        matters=_in_order(map(_matter, matters.values())),
+        matters=_in_order(map(_matter, problems.values())),
         questions=ranked(questions),
         groups=tuple(
             (name, {status: own[status] for status in STATUSES})
@@ -88,9 +88,11 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
     )
 
 
-def _in_order(matters: Iterable[Matter]) -> tuple[Matter, ...]:
+def _in_order(problems: Iterable[Matter]) -> tuple[Matter, ...]:
     return tuple(
-        sorted(matters, key=lambda matter: (matter.unless is not None, STATUSES.index(matter.status), -matter.deployments, matter.text))
+        sorted(
+            problems, key=lambda problem: (problem.unless is not None, STATUSES.index(problem.status), -problem.deployments, problem.text)
+        )
     )
 
 

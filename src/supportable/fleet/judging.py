@@ -116,7 +116,7 @@ def check_fleet(
         searching = asked.alone or bool(asked.searches and writer)
         strict = compiled_with_topics(compiled, topics_among(fleet.schema.names))
         judges = [IssuerJudge(issuer, packs, groups, maker, searching=searching) for issuer, packs in with_levels(strict).items()]
-        passing = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
+        buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
         refuse_itself(fleet, answers)
         answering = answering_for(asked, compiled, answers is not None)
         endings = Endings(compiled, asked.as_of, asked.known)
@@ -126,11 +126,11 @@ def check_fleet(
             endings.take(batch)
             if answering is not None:
                 answering.take(read)
-            _judge_batch(batch, judges, passing, writer)
+            _judge_batch(batch, judges, buffer, writer)
             done += batch.num_rows
             on_progress(done)
-        if passing is not None and writer is not None:
-            _write_rows(passing, writer, judges, asked.searches, on_progress)
+        if buffer is not None and writer is not None:
+            _write_rows(buffer, writer, judges, asked.searches, on_progress)
         if asked.alone:
             on_progress("looking for single facts that decide a result")
         issuers = tuple(summary_of(judge.issuer, judge.counted() if asked.alone else judge.added_up()) for judge in judges)
@@ -153,22 +153,22 @@ def check_fleet(
         )
 
 
-def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], passing: JudgedRows | None, writer: Output | None) -> None:
-    """Evaluate a batch for each issuer. Rows are buffered in `passing` only if deciding facts are still to be searched for."""
+def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], buffer: JudgedRows | None, writer: Output | None) -> None:
+    """Evaluate a batch for each issuer. Rows are buffered in `buffer` only if deciding facts are still to be searched for."""
     for place, judge in enumerate(judges):
         rows = judge.take(batch, writer is not None)
-        if passing is not None:
-            passing.write(place, rows)
+        if buffer is not None:
+            buffer.write(place, rows)
         elif writer is not None:
             writer.write(judge.finished(rows, {}))
 
 
-def _write_rows(passing: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
+def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
     """Search for deciding facts, then write the buffered rows with them."""
     on_progress("looking for the facts that decide the most common undecided results")
     decided_by = [judge.undecided.search(searches) for judge in judges]
     on_progress("writing the rows")
-    for place, rows in passing.read():
+    for place, rows in buffer.read():
         writer.write(judges[place].finished(rows, decided_by[place]))
 
 

@@ -27,7 +27,7 @@ def merge_rows(rows: Sequence[Mapping[str, Any]]) -> tuple[dict[str, Any], tuple
     # An absent field may have only its `|absent` column.
     names = dict.fromkeys(name.removesuffix(_ABSENT).removesuffix(_COMPLETE) for row in rows for name in row if name != KEY)
     for name in names:
-        told = [row for row in rows if row.get(name) is not None or row.get(absent_column(name)) is True]
+        stating = [row for row in rows if row.get(name) is not None or row.get(absent_column(name)) is True]
         if name in LISTINGS:
             known = [row for row in rows if row.get(name) is not None or row.get(complete_column(name)) is True]
             if not known:
@@ -38,12 +38,12 @@ def merge_rows(rows: Sequence[Mapping[str, Any]]) -> tuple[dict[str, Any], tuple
             else:
                 disagreements.append(name)
                 merged[complete_column(name)] = False
-        elif told and len({_comparable(name, row.get(name)) for row in told}) == 1:
-            if told[0].get(name) is None:
+        elif stating and len({_comparable(name, row.get(name)) for row in stating}) == 1:
+            if stating[0].get(name) is None:
                 merged[absent_column(name)] = True
             else:
-                merged[name] = told[0][name]
-        elif told:
+                merged[name] = stating[0][name]
+        elif stating:
             disagreements.append(name.partition("|")[0])
     return merged, tuple(disagreements)
 

@@ -68,8 +68,8 @@ def forecast_fleet(asked: Asked, until: str, on_progress: Progress, cache: Path 
     answering = answering_for(asked._replace(different_max=min(asked.different_max, ANSWERED_MAX)), compiled, each=False)
     with open_mapped(asked.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
-        watching: list[Watching] = [endings] if answering is None else [endings, answering]
-        patterns = _patterns({issuer: tables for issuer, (tables, _) in made.items()}, fleet, on_progress, watching)
+        observers: list[Watching] = [endings] if answering is None else [endings, answering]
+        patterns = _patterns({issuer: tables for issuer, (tables, _) in made.items()}, fleet, on_progress, observers)
         courses = tuple(_course(issuer, *made[issuer], patterns[issuer]) for issuer in issuers)
         named = {reason.clause for course in courses for turn in course.turns for reason in (*turn.falls_because, *turn.others_because)}
         return FleetForecast(
@@ -197,7 +197,7 @@ class Compared(NamedTuple):
     inventory: str
     mapping: Path
     packs: tuple[Pack, ...]
-    told: str
+    description: str
     as_of: str
     known: str
 
@@ -207,9 +207,11 @@ def diff_fleets(before: Asked, after: Asked, named_before: Sequence[str], named_
     whole = whole_packs(before.packs, ())
     sides = []
     for asked, named in ((before, named_before), (after, named_after)):
-        packs, told = side_packs(whole, named, asked.documents)
+        packs, description = side_packs(whole, named, asked.documents)
         sides.append(
-            Compared(inventory=asked.inventory, mapping=asked.mapping, packs=packs, told=told, as_of=asked.as_of, known=asked.known)
+            Compared(
+                inventory=asked.inventory, mapping=asked.mapping, packs=packs, description=description, as_of=asked.as_of, known=asked.known
+            )
         )
     return diff_fleet(sides[0], sides[1], on_progress)
 
@@ -221,18 +223,18 @@ def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> Flee
     issuers = sorted(issuers_of_fleets([pack for packs, _ in policies for pack in packs]))
     made = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
     same = (before.inventory, before.mapping) == (after.inventory, after.mapping)
-    watching = [Answering(prepare(side.packs, (), side.as_of, side.known), side.as_of, keys_max=ROWS_COMPARED) for side in (before, after)]
+    observers = [Answering(prepare(side.packs, (), side.as_of, side.known), side.as_of, keys_max=ROWS_COMPARED) for side in (before, after)]
     if same:
-        pairs, reports = _one_inventory(made, before, on_progress, watching)
+        pairs, reports = _one_inventory(made, before, on_progress, observers)
     else:
-        pairs, reports = _two_inventories(made, before, after, on_progress, watching)
-    answers = [watcher.by_key(on_progress) for watcher in watching]
+        pairs, reports = _two_inventories(made, before, after, on_progress, observers)
+    answers = [watcher.by_key(on_progress) for watcher in observers]
     changed = compared(answers[0], answers[1]) if answers[0] is not None and answers[1] is not None else None
     found = tuple(_difference(issuer, made[issuer], pairs.get(issuer)) for issuer in issuers)
     named = {reason.clause for difference in found for some in difference.because.values() for reason in some}
-    told = [Side(where=side.inventory, packs=side.told, as_of=side.as_of, known=side.known) for side in (before, after)]
+    sides = [Side(where=side.inventory, packs=side.description, as_of=side.as_of, known=side.known) for side in (before, after)]
     says = _says((packs for packs, _ in policies), named)
-    return FleetDiff(before=told[0], after=told[1], issuers=found, reports=reports, says=says, changed=changed)
+    return FleetDiff(before=sides[0], after=sides[1], issuers=found, reports=reports, says=says, changed=changed)
 
 
 def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], days: Sequence[str]) -> MomentTables:
@@ -249,20 +251,20 @@ def _words(made: MomentTables) -> list[str]:
 
 
 def _one_inventory(
-    made: Mapping[str, MomentTables], chosen: Compared, on_progress: Progress, watching: Sequence[Watching]
+    made: Mapping[str, MomentTables], chosen: Compared, on_progress: Progress, observers: Sequence[Watching]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's row patterns when both sides have the same inventory."""
     with _opened(chosen) as inventory:
         fleet = Fleet(inventory, load_mapping(chosen.mapping))
-        return _patterns(made, fleet, on_progress, watching), (fleet.report(),)
+        return _patterns(made, fleet, on_progress, observers), (fleet.report(),)
 
 
-def _patterns(made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, watching: Sequence[Watching] = ()) -> dict[str, Any]:
+def _patterns(made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[Watching] = ()) -> dict[str, Any]:
     """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
     from supportable.fleet.engines.snapshots import Patterns, mask_columns
 
     found = {issuer: Patterns(_words(tables)) for issuer, tables in made.items()}
-    for batch, issuer, masks in _judged(made, fleet, on_progress, watching):
+    for batch, issuer, masks in _judged(made, fleet, on_progress, observers):
         found[issuer].add(mask_columns(masks, _KEPT), batch.column(KEY))
     return {issuer: collected.table() for issuer, collected in found.items()}
 
@@ -273,7 +275,7 @@ def _opened(side: Compared) -> Inventory:
 
 
 def _judged(
-    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, watching: Sequence[Watching] = ()
+    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[Watching] = ()
 ) -> Iterator[tuple[Any, str, Any]]:
     from supportable.fleet.engines.derived import with_derived
     from supportable.fleet.engines.tables import Judging
@@ -284,7 +286,7 @@ def _judged(
     read_by_clauses = columns_read(tables.joined.pack for tables in made.values())[0]
     for read in with_doubts(fleet):
         batch = with_derived(with_unused_topics(read, read_by_clauses))
-        for watcher in watching:
+        for watcher in observers:
             watcher.take(read if isinstance(watcher, Answering) else batch)
         for issuer, judge in judges.items():
             yield batch, issuer, judge.masks(batch)
@@ -293,7 +295,7 @@ def _judged(
 
 
 def _two_inventories(
-    made: Mapping[str, MomentTables], before: Compared, after: Compared, on_progress: Progress, watching: Sequence[Watching]
+    made: Mapping[str, MomentTables], before: Compared, after: Compared, on_progress: Progress, observers: Sequence[Watching]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's patterns of row pairs matched by key; a side that lacks the row has NULLs."""
     reports = []
@@ -302,14 +304,14 @@ def _two_inventories(
         folder, connection = first.workspace.folder, first.workspace.connection
         for number, (inventory, side) in enumerate(((first, before), (second, after))):
             fleet = Fleet(inventory, load_mapping(side.mapping))
-            for issuer, path in _kept_masks(made, fleet, folder, number, on_progress, watching[number]).items():
+            for issuer, path in _kept_masks(made, fleet, folder, number, on_progress, observers[number]).items():
                 tables[issuer].append(path)
             reports.append(fleet.report())
         return {issuer: _paired(connection, made[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
 
 
 def _kept_masks(
-    made: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, watching: Watching
+    made: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: Watching
 ) -> dict[str, str]:
     """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
     import pyarrow as pa
@@ -322,7 +324,7 @@ def _kept_masks(
     }
     paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(made)}
     writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in made}
-    for batch, issuer, masks in _judged(made, fleet, on_progress, [watching]):
+    for batch, issuer, masks in _judged(made, fleet, on_progress, [observers]):
         columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _KEPT)}
         writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
     for writer in writers.values():

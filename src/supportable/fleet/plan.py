@@ -37,65 +37,65 @@ CONFIGURATIONS_MAX = 2_000
 """The number of configurations that get a plan, most common first."""
 
 
-def plan_fleet(asked: Asked, wish: Request, output: str | Path | None, on_progress: Progress, cache: Path | None) -> FleetPlanned:
-    """Plan each configuration as `plan` does, to last three years or until `wish.until`, and aggregate the work.
+def plan_fleet(asked: Asked, request: Request, output: str | Path | None, on_progress: Progress, cache: Path | None) -> FleetPlanned:
+    """Plan each configuration as `plan` does, to last three years or until `request.until`, and aggregate the work.
 
     The table is written to `output` if given (see `fleet/output/outputs.py`).
     """
     if output is None:
-        return _planned(asked, wish, None, None, on_progress, cache)
+        return _planned(asked, request, None, None, on_progress, cache)
     require_libraries()
     from supportable.fleet.engines.levels import ROWS
 
     with open_output(str(output), ROWS) as opened:
-        return _planned(asked, wish, output, opened, on_progress, cache)
+        return _planned(asked, request, output, opened, on_progress, cache)
 
 
 def _planned(
-    asked: Asked, wish: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
+    asked: Asked, request: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
 ) -> FleetPlanned:
-    planning = Planning(wish._replace(reasons=False), asked.question(cache), topics=topics_of_fleet(asked))
+    planning = Planning(request._replace(reasons=False), asked.question(cache), topics=topics_of_fleet(asked))
     model, issuers = planning.model, by_issuer(planning.asked)
-    ground = Requirements(planning.asked, wish.level, wish.issuers, model.rules)
+    requirements = Requirements(planning.asked, request.level, request.issuers, model.rules)
     with opened_fleet(asked) as (fleet, folder):
         from supportable.fleet.engines.configurations import Configurations
         from supportable.fleet.engines.levels import Standing
 
         refuse_itself(fleet, output)
-        judging = Standing({name: issuers[name] for name in ground.issuers}, wish.level, ground.named)
-        known = Configurations(FactCodes([*planning.whole, ground.rules.pack], model, (*wish.allow, *planning.topics)))
-        passing = JudgedRows(folder / "planned")
-        compiled = [pack for pack in compiled_packs(asked.question(cache)) if not wish.issuers or pack.pack.issuer in wish.issuers]
+        judging = Standing({name: issuers[name] for name in requirements.issuers}, request.level, requirements.named)
+        known = Configurations(FactCodes([*planning.whole, requirements.rules.pack], model, (*request.allow, *planning.topics)))
+        buffer = JudgedRows(folder / "planned")
+        compiled = [pack for pack in compiled_packs(asked.question(cache)) if not request.issuers or pack.pack.issuer in request.issuers]
         answering = answering_for(asked, compiled, each=False)
-        counted, kind_of = _sorted_rows(fleet, judging, known, answering, passing if writer is not None else None, on_progress)
+        counted, kind_of = _sorted_rows(fleet, judging, known, answering, buffer if writer is not None else None, on_progress)
         answers = answering.answers(on_progress) if answering is not None else []
         plans = _plans(planning, known, {number: answers[kind] for number, kind in kind_of.items()} if answers else {}, on_progress)
         found = [Configuration(*parts) for parts in zip(plans, known.counts, known.keys, known.groups, strict=True)]
-        told = WeighedPlans(found, model)
+        weighted = WeighedPlans(found, model)
         if writer is not None:
             on_progress("writing the rows")
-            for _, rows in passing.read():
+            for _, rows in buffer.read():
                 writer.write(_finished(rows, plans, answers, asked.as_of))
-        says = {requirement.clause.id: requirement.clause.says for requirement in ground.requirements}
+        says = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
         standings = {standing: counted[standing] for standing in STANDINGS}
-        outcomes, deployments = told.outcomes(weighed=False), told.outcomes(weighed=True)
+        outcomes, deployments = weighted.outcomes(weighed=False), weighted.outcomes(weighed=True)
         return FleetPlanned(
             where=asked.inventory,
-            level=wish.level.word,
-            issuers=wish.issuers or ground.issuers,
+            level=request.level.word,
+            issuers=request.issuers or requirements.issuers,
             standings=standings,
             outcomes=outcomes,
             deployments=deployments,
-            lifts=told.lifts(),
-            alone=told.alone(),
-            blocked=told.blocked(),
+            lifts=weighted.lifts(),
+            alone=weighted.alone(),
+            blocked=weighted.blocked(),
             says=says,
             report=fleet.report(),
             model=model.name,
             as_of=asked.as_of,
             known=asked.known,
             until=planning.until,
-            named=wish.issuers,
+            named=request.issuers,
             first=tallied((configuration.plan.first, configuration.deployments) for configuration in found),
             jobs=jobs_of(found),
             lasting=sum(configuration.deployments for configuration in found if configuration.plan.outcome == NOTHING_TO_DO),
@@ -109,7 +109,7 @@ def _planned(
 
 
 def _sorted_rows(
-    fleet: Any, judging: Any, known: Any, answering: Answering | None, passing: JudgedRows | None, on_progress: Progress
+    fleet: Any, judging: Any, known: Any, answering: Answering | None, buffer: JudgedRows | None, on_progress: Progress
 ) -> tuple[Counter[str], dict[int | None, int]]:
     """Group the rows into configurations. Return the counts by status, and the index of each configuration's answer."""
     from supportable.fleet.engines.derived import with_derived
@@ -122,8 +122,8 @@ def _sorted_rows(
         kinds = answering.take(batch) if answering is not None else None
         if kinds is not None:
             kind_of.update(zip(rows.column("configuration").to_pylist(), kinds.tolist(), strict=True))
-        if passing is not None:
-            passing.write(0, _with_kinds(rows, kinds))
+        if buffer is not None:
+            buffer.write(0, _with_kinds(rows, kinds))
         on_progress(counted.total())
     return counted, kind_of
 
@@ -176,9 +176,9 @@ def render(found: FleetPlanned, form: str, width: int) -> str:
     return str(module.render(found, width) if form == "text" else module.render(found))
 
 
-def plan_fleet_as_csv(asked: Asked, wish: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlanned, str]:
+def plan_fleet_as_csv(asked: Asked, request: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlanned, str]:
     """Return the result, and its table as CSV."""
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         path = Path(folder) / "rows.csv"
-        found = plan_fleet(asked, wish, path, on_progress, cache)
+        found = plan_fleet(asked, request, path, on_progress, cache)
         return found, path.read_text(encoding="utf-8")

@@ -147,9 +147,9 @@ class WeighedPlans:
 
     def lifts(self) -> tuple[Lift, ...]:
         """Return the greedy order of changes, each with its reasons."""
-        return tuple(Lift(step, tuple(self._told(at, change) for change in step.changes)) for at, step in enumerate(self.rounds))
+        return tuple(Lift(step, tuple(self._change_report(at, change) for change in step.changes)) for at, step in enumerate(self.rounds))
 
-    def _told(self, at: int, change: Change) -> ChangeReport:
+    def _change_report(self, at: int, change: Change) -> ChangeReport:
         deployments, turns_out, clauses = 0, Counter[Value | _Absent](), Counter[str]()
         comes: dict[str, Counter[Value | _Absent]] = {}
         move = self.model.moves.get(change.field)

@@ -80,6 +80,6 @@ def waiting_of(found: Sequence[Configuration]) -> tuple[tuple[str, int, str], ..
 def tallied(texts: Iterable[tuple[Iterable[str], int]]) -> Groups:
     """Return each text with the number of deployments that it applies to, largest first."""
     counted = Counter[str]()
-    for said, count in texts:
-        counted.update(dict.fromkeys(said, count))
+    for sentences, count in texts:
+        counted.update(dict.fromkeys(sentences, count))
     return ranked(counted)

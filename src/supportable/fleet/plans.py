@@ -65,10 +65,13 @@ class ConfigurationPlan(NamedTuple):
 
 def counted_of(planned: Planned) -> ConfigurationPlan:
     """Extract the parts of a plan that fleet reports count."""
-    plan, advice, said = planned.plan, planned.advice, said_of(planned)
+    plan, advice, described = planned.plan, planned.advice, said_of(planned)
     assert advice is not None
     outcome = _outcome(planned)
-    asks = [*(f"Ask the vendor: {question}" for question in said.ask), *(printable(question.text) for question in said.questions[:1])]
+    asks = [
+        *(f"Ask the vendor: {question}" for question in described.ask),
+        *(printable(question.text) for question in described.questions[:1]),
+    ]
     last = advice.last
     short = last.until if last.until and last.until < planned.until and (plan.ways or plan.met) else None
     return ConfigurationPlan(
@@ -77,9 +80,9 @@ def counted_of(planned: Planned) -> ConfigurationPlan:
         way=_way(plan.ways[0]) if plan.ways else None,
         cost=plan.ways[0].cost if plan.ways else 0,
         proven=outcome in ("proven", "no way"),
-        tasks=tuple(_tasks(planned, said)),
+        tasks=tuple(_tasks(planned, described)),
         core=tuple(blocker.requirement.clause.id for blocker in plan.core),
-        walls=tuple(" ".join(wall).strip() for wall in said.walls),
+        walls=tuple(" ".join(wall).strip() for wall in described.walls),
         first=tuple(fact.field for fact in plan.first),
         asks=tuple(asks) if outcome != NOBODY_SPEAKS else (),
         offers=tuple(map(offer_words, advice.offers)),
@@ -101,18 +104,18 @@ def _outcome(planned: Planned) -> str:
     return "no way" if plan.proven else "not found"
 
 
-def _tasks(planned: Planned, said: SaidPlan) -> Iterator[Task]:
+def _tasks(planned: Planned, described: SaidPlan) -> Iterator[Task]:
     assert planned.advice is not None
     nodes = len(planned.plan.deployment.listing("nodes").items)
     # The plan for a single machine includes a hypothetical extra node, which adds no work.
     machine = planned.advice.machine
-    matters = tuple(dict.fromkeys(printable(finding.text) for finding in planned.advice.before.findings))
-    for phase, told in zip(planned.advice.phases, said.phases, strict=True):
+    problems = tuple(dict.fromkeys(printable(finding.text) for finding in planned.advice.before.findings))
+    for phase, described_phase in zip(planned.advice.phases, described.phases, strict=True):
         when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
         yield Task(
             by=phase.by,
-            why=matters if phase.by is None else (f"{sentence(printable(phase.because))}{when}.",),
-            steps=told.steps,
+            why=problems if phase.by is None else (f"{sentence(printable(phase.because))}{when}.",),
+            steps=described_phase.steps,
             hours=sum(step.price.effort * ((len(step.step.items) or nodes) if step.each and not machine else 1) for step in phase.steps),
         )
 

@@ -56,10 +56,10 @@ def test_memory_and_disk_use_are_bounded(tmp_path):
 @pytest.mark.parametrize(
     ("table", "told"),
     [
-        (TABLE.drop_columns(["key"]), "no column `key`"),
+        (TABLE.drop_columns(["key"]), "the column `key` is missing"),
         (pa.table({"key": ["a"], "workload.service_pack": ["3"]}), "column `workload.service_pack` holds string, not whole numbers"),
         (pa.table({"key": ["a"], "nodes": ["n1"]}), "column `nodes` is not a list of structs"),
-        (pa.table({"key": ["a"], "nodes": [[{"nodes.os.release": 1}]]}), "column `nodes.os.release` holds int64, not texts"),
+        (pa.table({"key": ["a"], "nodes": [[{"nodes.os.release": 1}]]}), "column `nodes.os.release` holds int64, not text"),
         (pa.table({"key": ["a"], "nodes|complete": ["yes"]}), "column `nodes|complete` holds string, not true and false"),
     ],
 )

@@ -211,9 +211,9 @@ def broken(tmp_path_factory) -> Path:
 
 
 BROKEN = [
-    ("without-key", "1 rows have no key"),
+    ("without-key", "1 row without a key"),
     ("wrong-type", "`workload.service_pack`"),
-    ("no-key-column", "no column `key`"),
+    ("no-key-column", "the column `key` is missing"),
     ("no-parquet", "no-parquet.parquet"),
     ("missing", "missing.parquet"),
 ]
@@ -256,13 +256,13 @@ def test_an_existing_output_is_not_overwritten(asked, spark, connect_address, in
     folder.mkdir()
     (folder / "mine.txt").write_text("mine")
     for out in (str(folder), folder.as_uri()):
-        with pytest.raises(EngineError, match="there already"):
+        with pytest.raises(EngineError, match="already exists"):
             on_spark.check_fleet(asked, out, lambda _: None, None, on_spark.Cluster(session=spark))
     done = run(
         inventory[0], "--mapping", inventory[1], "--document", "KB810986", "--engine", "spark", "--remote", connect_address, "-o", folder
     )
 
-    assert in_a_sentence(done, "there already"), done.stderr
+    assert in_a_sentence(done, "already exists"), done.stderr
     assert [path.name for path in tmp_path.rglob("*")] == ["out.parquet", "mine.txt"]
 
 
@@ -277,7 +277,7 @@ def test_an_existing_output_is_not_overwritten(asked, spark, connect_address, in
         (("--engine", "spark", "--master", "spark://{}"), {}, "cannot connect"),
         (("--engine", "spark", "--master", "no such master"), {}, "no such master"),
         (("--engine", "spark", "--remote", "http://{}"), {}, "http://127.0.0.1"),
-        (("--engine", "spark", "-o", "out.xlsx"), {}, "ending"),
+        (("--engine", "spark", "-o", "out.xlsx"), {}, "extension"),
         (("--engine", "spark", "-o", "/nowhere/at/all/out.csv"), {}, "/nowhere/at/all/out.csv"),
     ],
     ids=["engine", "master", "both", "java", "connect", "cluster", "wrong-master", "wrong-remote", "format", "folder"],

@@ -90,9 +90,9 @@ class Answering:
         self._label = next((name for name in batch.schema.names if name.endswith(_LABEL)), "")
         label = batch.column(self._label) if self._label else pyarrow.nulls(batch.num_rows)
         rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kinds[codes]})
-        for key, whose, kind in zip(*rows.to_pydict().values(), strict=True):
+        for key, owner, kind in zip(*rows.to_pydict().values(), strict=True):
             keys, labels = self._alike[kind]
-            labels[whose] += 1
+            labels[owner] += 1
             if len(keys) < KEYS_MAX:
                 keys.append(key)
         self._taken += batch.num_rows
@@ -147,8 +147,8 @@ class Answering:
 
     def _listed(self) -> Iterator[tuple[str, str | None, Answer]]:
         for rows in self._each:
-            for key, whose, kind in zip(*rows.to_pydict().values(), strict=True):
-                yield key, whose, self._answers[kind]
+            for key, owner, kind in zip(*rows.to_pydict().values(), strict=True):
+                yield key, owner, self._answers[kind]
 
     def by_key(self, on_progress: Callable[[str], None] = lambda _: None) -> dict[str, Answer] | None:
         """Return the answer of each deployment, `None` where they are too many."""
@@ -168,7 +168,7 @@ class Answering:
             key=lambda entry: (STATUSES.index(entry[2].status), entry[1] or "", entry[0]),
         )
         return made._replace(
-            each=tuple(Answered(key, whose, answer.status, answer.headline, answer.conditions) for key, whose, answer in listed),
+            each=tuple(Answered(key, owner, answer.status, answer.headline, answer.conditions) for key, owner, answer in listed),
             standings_of_each=tuple(shown_standing(answer) for _, _, answer in listed),
             label=self._label.removesuffix(_LABEL),
         )

@@ -62,7 +62,7 @@ def kept(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
     return SideRows(
         masks=Masks(*(words[:, rows] for words in side.masks)),
         clauses=side.clauses,
-        ends=Ends(applies=side.ends.applies[rows], speaks=side.ends.speaks[rows], worst=side.ends.worst[rows], best=side.ends.best[rows]),
+        ends=Ends(applies=side.ends.applies[rows], covered=side.ends.covered[rows], worst=side.ends.worst[rows], best=side.ends.best[rows]),
         there=side.there[rows],
         states=side.states[rows],
     )

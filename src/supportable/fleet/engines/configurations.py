@@ -46,11 +46,15 @@ class _Ordered(NamedTuple):
 class Configurations:
     """Collects the configurations of a fleet, numbered in order of first appearance."""
 
-    def __init__(self, telling: FactCodes) -> None:
-        self.telling = telling
-        self.whole = tuple(name for name in telling.fields if FIELDS[name].listing is None)
-        self.items = {listing: tuple(name for name in telling.fields if FIELDS[name].listing == listing) for listing in telling.listings}
-        self.renamed = {listing: tuple(name for name in telling.renamed if FIELDS[name].listing == listing) for listing in telling.listings}
+    def __init__(self, fact_codes: FactCodes) -> None:
+        self.fact_codes = fact_codes
+        self.whole = tuple(name for name in fact_codes.fields if FIELDS[name].listing is None)
+        self.items = {
+            listing: tuple(name for name in fact_codes.fields if FIELDS[name].listing == listing) for listing in fact_codes.listings
+        }
+        self.renamed = {
+            listing: tuple(name for name in fact_codes.renamed if FIELDS[name].listing == listing) for listing in fact_codes.listings
+        }
         self.numbers: dict[bytes, int] = {}
         self.counts: list[int] = []
         self.keys: list[list[str]] = []
@@ -105,7 +109,7 @@ class Configurations:
         having = [item for item in items if item.get(field) is not None]
         if len({item[field] for item in having}) == 1:
             value = having[0][field]
-            first = self._first_values.setdefault((field, self.telling.code(field, value)), value)
+            first = self._first_values.setdefault((field, self.fact_codes.code(field, value)), value)
             for item in having:
                 item[field] = first
 
@@ -119,12 +123,12 @@ class Configurations:
         if array is not None and not pa.types.is_null(array.type) and count:
             encoded = array if pa.types.is_dictionary(array.type) else array.dictionary_encode()
             values = encoded.dictionary.to_pylist()
-            table = np.array([0 if value is None else self.telling.code(field, value) for value in values] or [0], np.uint32)
+            table = np.array([0 if value is None else self.fact_codes.code(field, value) for value in values] or [0], np.uint32)
             found = table[np.asarray(encoded.indices.fill_null(0))]
             found[np.asarray(encoded.indices.is_null())] = 0
         flags = flags_of(columns.get(absent_column(field)), absent_column(field))
         if flags is not None:
-            found[(found == 0) & flags.view(np.bool_)] = self.telling.code(field, ABSENT)
+            found[(found == 0) & flags.view(np.bool_)] = self.fact_codes.code(field, ABSENT)
         return found
 
     def _ordered(self, columns: Mapping[str, Any], listing: str, rows: int) -> _Ordered:
@@ -134,12 +138,12 @@ class Configurations:
         codes = self._codes(items.columns, self.items[listing], total)
         numbers = np.array([self._items.setdefault(code.tobytes(), len(self._items)) for code in codes], np.uint32)
         order = np.lexsort((numbers, np.repeat(np.arange(rows), items.counts))).astype(np.intp)
-        told = [numbers[order]]
+        signatures = [numbers[order]]
         for field in self.renamed[listing]:
             array = items.columns.get(field, pa.nulls(total))
             same = Identities(field).numbers(array, items.columns.get(absent_column(field)))
-            told.append(first_met(same[order], items.counts))
-        stacked = np.ascontiguousarray(np.stack(told, axis=1).astype(np.uint32))
+            signatures.append(first_met(same[order], items.counts))
+        stacked = np.ascontiguousarray(np.stack(signatures, axis=1).astype(np.uint32))
         starts = np.concatenate(([0], np.cumsum(items.counts))).astype(np.int64)
         heads = zip(items.counts.tolist(), items.complete.tolist(), strict=True)
         parts = [f"|{count},{whole}|".encode() + stacked[starts[at] : starts[at + 1]].tobytes() for at, (count, whole) in enumerate(heads)]

@@ -52,27 +52,27 @@ class Endings:
         import pyarrow.compute as pc
 
         found: dict[Ending | Problem, list[Any]] = {}
-        for told, rows in self._told(batch, self._top, batch.num_rows):
-            found.setdefault(told, []).append(rows)
+        for ending, rows in self._ends_by_row(batch, self._top, batch.num_rows):
+            found.setdefault(ending, []).append(rows)
         if _NODES in batch.schema.names:
             nodes = batch.column(_NODES)
             items, parents = nodes.flatten(), pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
-            for told, rows in self._told(items, self._own, len(items)):
-                found.setdefault(told, []).append(parents[rows])
-        return {told: numpy.unique(numpy.concatenate(some)) for told, some in found.items()}
+            for ending, rows in self._ends_by_row(items, self._own, len(items)):
+                found.setdefault(ending, []).append(parents[rows])
+        return {ending: numpy.unique(numpy.concatenate(some)) for ending, some in found.items()}
 
     def take(self, batch: Any) -> None:
         """Count the rows of a batch."""
         import pyarrow.compute as pc
 
         label = next((name for name in batch.schema.names if name.endswith(_LABEL)), None)
-        for told, rows in self.rows_having(batch).items():
-            self._counts[told] += len(rows)
-            keys = self._keys.setdefault(told, [])
+        for ending, rows in self.rows_having(batch).items():
+            self._counts[ending] += len(rows)
+            keys = self._keys.setdefault(ending, [])
             keys += batch.column(KEY).take(rows[: KEYS_MAX - len(keys)]).to_pylist()
             if label is not None:
                 groups = pc.value_counts(batch.column(label).take(rows)).to_pylist()
-                self._groups.setdefault(told, Counter()).update({group["values"]: group["counts"] for group in groups if group["values"]})
+                self._groups.setdefault(ending, Counter()).update({group["values"]: group["counts"] for group in groups if group["values"]})
 
     def losses(self, until: str | None = None) -> tuple[Loss, ...]:
         """Return the upcoming ends of support, optionally up to a date."""
@@ -99,7 +99,7 @@ class Endings:
         ]
         return tuple(sorted(found, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
 
-    def _told(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
+    def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
         import numpy
 
@@ -114,10 +114,10 @@ class Endings:
         for code, row in enumerate(values):
             cycles = self._looked_up(dict(zip(names, row, strict=True)), fields is self._own)
             every: list[Ending | Problem] = [*cycles.endings, *cycles.ended]
-            for told in every:
-                having.setdefault(told, []).append(code)
-        for told, some in having.items():
-            yield told, numpy.flatnonzero(numpy.isin(codes, some))
+            for ending in every:
+                having.setdefault(ending, []).append(code)
+        for ending, some in having.items():
+            yield ending, numpy.flatnonzero(numpy.isin(codes, some))
 
     def _looked_up(self, facts: dict[str, Any], node: bool) -> LifeCycles:
         known = repr(sorted((name, value) for name, value in facts.items() if value is not None))
@@ -152,4 +152,4 @@ def _extensions(judgement: Judgement) -> Iterator[Ending]:
         for selling in (result for result in strict if failure.bought and result.clause.offer is failure.offer):
             day, release = _last_day_sold(selling, ground.known), release_name(End("", None), failure.judged, ground.known)
             if day is not None and release is not None and failure.offer is not None:
-                yield Ending(day, f"{release[1]} leaves {failure.offer.name}")
+                yield Ending(day, f"{release[1]} reaches end of {failure.offer.name}")

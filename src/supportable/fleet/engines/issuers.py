@@ -95,10 +95,10 @@ class IssuerJudge:
             self.masks.add(mask_columns(masks, Masks._fields[:4]), keys)
         for name in self.groups if counts_wanted else ():
             self.levels[name].add({"group": _values(batch, name), "state": states}, keys)
-        patterns = self.undecided.note(batch, masks, ends) if self.searching else np.where(ends.speaks & ~ends.decided, -2, -1)
+        patterns = self.undecided.note(batch, masks, ends) if self.searching else np.where(ends.covered & ~ends.decided, -2, -1)
         if not rows_wanted:
             return None
-        how = np.where(ends.applies, 0, np.where(ends.speaks, 1, 2)).astype(np.int8)
+        how = np.where(ends.applies, 0, np.where(ends.covered, 1, 2)).astype(np.int8)
         decided = np.where(ends.decided, ends.best, -1)
         return pa.table(
             {
@@ -106,8 +106,8 @@ class IssuerJudge:
                 "issuer": pa.repeat(self.issuer, batch.num_rows),
                 "applies": pa.array(["yes", "perhaps", "no"], _TEXT).take(pa.array(how)),
                 "level": _words(decided),
-                "worst": _words(np.where(ends.speaks, ends.worst, -1)),
-                "best": _words(np.where(ends.speaks, ends.best, -1)),
+                "worst": _words(np.where(ends.covered, ends.worst, -1)),
+                "best": _words(np.where(ends.covered, ends.best, -1)),
                 "failed": named_clauses(self.made, moment, masks.failed),
                 "unknown": named_clauses(self.made, moment, masks.unknown),
                 "pattern": patterns,

@@ -47,15 +47,15 @@ class Standing:
         """
         count = batch.num_rows
         worst, best = np.full(count, int(Level.FULL), np.int8), np.full(count, int(Level.FULL), np.int8)
-        surely, speaks, every = np.zeros(count, bool), np.zeros(count, bool), np.ones(count, bool)
+        surely, covered, every = np.zeros(count, bool), np.zeros(count, bool), np.ones(count, bool)
         for issuer, made in self.made.items():
             ends = ends_at(made.moments[0], self.engines[issuer](batch))
             worst, best = np.minimum(worst, ends.worst), np.minimum(best, ends.best)
-            surely, speaks, every = surely | ends.applies, speaks | ends.speaks, every & ends.applies
+            surely, covered, every = surely | ends.applies, covered | ends.covered, every & ends.applies
         reached = (worst >= self.level) & (every if self.named else surely)
-        below = speaks & (best < self.level)
-        standing = np.where(~speaks, 3, np.where(reached, 0, np.where(below, 1, 2)))
-        wanted = np.flatnonzero(speaks)
+        below = covered & (best < self.level)
+        standing = np.where(~covered, 3, np.where(reached, 0, np.where(below, 1, 2)))
+        wanted = np.flatnonzero(covered)
         noted = configurations.note(observed.take(pa.array(wanted)))
         numbers = np.full(count, -1, np.int64)
         numbers[wanted] = noted.numbers
@@ -69,8 +69,8 @@ class Standing:
             {
                 KEY: batch.column(KEY).cast(_TEXT),
                 "level": _words(np.where(surely & (worst == best), best, -1)),
-                "worst": _words(np.where(speaks, worst, -1)),
-                "best": _words(np.where(speaks, best, -1)),
+                "worst": _words(np.where(covered, worst, -1)),
+                "best": _words(np.where(covered, best, -1)),
                 "standing": pa.array(STANDINGS, _TEXT).take(pa.array(standing)),
                 "configuration": pa.array(numbers, mask=numbers < 0),
                 **names,

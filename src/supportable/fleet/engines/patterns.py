@@ -95,7 +95,7 @@ class Undecided:
     def note(self, batch: Any, masks: Masks, ends: Ends) -> NDArray[np.int32]:
         """Return each row's pattern number: -1 if the row is decided, -2 if its pattern is beyond the storage limit."""
         found = np.full(batch.num_rows, -1, np.int32)
-        rows = np.flatnonzero(ends.speaks & ~ends.decided)
+        rows = np.flatnonzero(ends.covered & ~ends.decided)
         if not len(rows):
             return found
         chosen = batch.take(pa.array(rows))
@@ -225,7 +225,7 @@ class Undecided:
         def is_settled(batch: Any) -> NDArray[np.bool_]:
             masks = judge(batch)
             readings = [ends_at(moment, masks) for moment in made.moments]
-            found: NDArray[np.bool_] = np.logical_and.reduce([ends.decided | ~ends.speaks for ends in readings])
+            found: NDArray[np.bool_] = np.logical_and.reduce([ends.decided | ~ends.covered for ends in readings])
             return found
 
         return is_settled

@@ -56,7 +56,7 @@ class Ends(NamedTuple):
     """For each row: whether a requirement definitely applies, whether any may apply, and the worst and best level as numbers."""
 
     applies: NDArray[np.bool_]
-    speaks: NDArray[np.bool_]
+    covered: NDArray[np.bool_]
     worst: NDArray[np.int8]
     best: NDArray[np.int8]
 
@@ -84,12 +84,12 @@ def ends_at(moment: Moment, masks: Masks) -> Ends:
     worst = masks.failed | masks.unknown
     failed, open_, literal = (2 - highest(moment.ranks, mask).astype(np.int8) for mask in (masks.failed, worst, worst | masks.harmless))
     applies = np.logical_or.reduce(masks.surely & moment.clauses[:, None], axis=0)
-    return Ends(applies=applies, speaks=applies | (literal < Level.FULL), worst=np.where(applies, open_, literal), best=failed)
+    return Ends(applies=applies, covered=applies | (literal < Level.FULL), worst=np.where(applies, open_, literal), best=failed)
 
 
 def states_of(ends: Ends) -> NDArray[np.uint8]:
     """Return the index of each row's state in `STATES`."""
-    return np.where(ends.speaks, _STATE_OF[ends.worst, ends.best], np.uint8(SILENT))
+    return np.where(ends.covered, _STATE_OF[ends.worst, ends.best], np.uint8(SILENT))
 
 
 def named_clauses(made: MomentTables, moment: Moment, mask: Words) -> Any:

@@ -24,6 +24,7 @@ from supportable.fleet.engines.patterns import PATTERNS_AT_MOST, Slots
 from supportable.fleet.engines.spark_session import explain_errors
 from supportable.fleet.rows import DOUBTS, KEY, topics_among
 from supportable.fleet.sql_dialects import SPARK
+from supportable.pages.numbers import many
 
 try:
     from pyspark.errors import PySparkException
@@ -156,7 +157,7 @@ def _judges(sent: bytes) -> list[IssuerJudge]:
 def _checked(batch: Any) -> Any:
     without = batch.column(KEY).null_count
     if without:
-        raise EngineError(f"{without} rows have no key; each row needs the key of its deployment")
+        raise EngineError(f"{many(without, 'row')} without a key; each row needs the key of its deployment")
     return batch
 
 

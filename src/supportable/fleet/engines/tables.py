@@ -205,8 +205,8 @@ def result_schema(tables: Tables) -> Anything:
     """Return the schema of results; its metadata names the clause of every bit, so that stored masks explain themselves."""
     ranks = [(name, pa.uint8()) for name in ("best", "worst", "worst_literal")]
     masks = [(mask_column(mask, word), pa.uint64()) for mask in MASKS for word in range(tables.words)]
-    told = {"pack": tables.pack.id, "revision": tables.pack.revision, "clauses": " ".join(tables.clauses)}
-    return pa.schema([(KEY, pa.string()), ("applies", pa.bool_()), *ranks, *masks], metadata=told)
+    metadata = {"pack": tables.pack.id, "revision": tables.pack.revision, "clauses": " ".join(tables.clauses)}
+    return pa.schema([(KEY, pa.string()), ("applies", pa.bool_()), *ranks, *masks], metadata=metadata)
 
 
 def mask_column(mask: str, word: int) -> str:

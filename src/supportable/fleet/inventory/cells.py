@@ -84,7 +84,7 @@ class Translator:
         self.column = column
         self._codes = codes
         self._tally = tally
-        self.strange: Any = None
+        self.unrecognised: Any = None
         """The rows of the last batch with unrecognised text, or `None` if there are none."""
         self.uncovered: dict[str, Any] = {}
         """For each operating system that no pack covers, the rows of the last batch that name it."""
@@ -94,7 +94,7 @@ class Translator:
         """Translate a column of one batch into cells, by field."""
         import pyarrow
 
-        self.strange, self.uncovered = None, {}
+        self.unrecognised, self.uncovered = None, {}
         _check_type(array.type, self.column, place)
         # Floating-point columns go through the translator; if they hold integers at all, they have few distinct values.
         if self.column.plain and not (pyarrow.types.is_floating(array.type) or pyarrow.types.is_decimal(array.type)):
@@ -114,13 +114,13 @@ class Translator:
         meaning = self.column.meaning(text)
         row = self._rows[text] = len(self._known)
         self._known.append(meaning is not None)
-        for field, told in self._table.items():
+        for field, entries in self._table.items():
             value = (meaning or {}).get(field)
             if field in self._absent:
                 self._absent[field].append(value is ABSENT)
-                told.append(None if value is None or isinstance(value, _Absent) else _kept(field, str(value)))
+                entries.append(None if value is None or isinstance(value, _Absent) else _kept(field, str(value)))
             else:
-                told.append(UNKNOWN if value is None else self._codes[field].code(value))
+                entries.append(UNKNOWN if value is None else self._codes[field].code(value))
         return row
 
     def _translated(self, array: Any) -> dict[str, Cells]:
@@ -134,10 +134,10 @@ class Translator:
         rows = numpy.fromiter((self._row_of(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
         positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
         known = numpy.asarray(self._known)
-        strange = numpy.flatnonzero(~known[rows])
-        if len(strange):
+        unrecognised = numpy.flatnonzero(~known[rows])
+        if len(unrecognised):
             counts = numpy.bincount(positions, minlength=len(rows))
-            for number in strange:
+            for number in unrecognised:
                 # A value in the column's dictionary need not occur in this batch.
                 if not counts[number]:
                     continue
@@ -148,15 +148,15 @@ class Translator:
         at = rows[positions]
         if "workload.product" in self.column.fields:
             # A dash means no value, not an unrecognised application.
-            strange = strange[[not says_nothing(texts[number]) for number in strange]]
-        self.strange = numpy.isin(positions, strange) if len(strange) else None
+            unrecognised = unrecognised[[not says_nothing(texts[number]) for number in unrecognised]]
+        self.unrecognised = numpy.isin(positions, unrecognised) if len(unrecognised) else None
         found = {}
-        for field, told in self._table.items():
+        for field, entries in self._table.items():
             if field in self._absent:
                 absent = numpy.asarray(self._absent[field])[at]
-                found[field] = Cells(None, pyarrow.array(told, pyarrow.string()).take(at), absent if absent.any() else None)
+                found[field] = Cells(None, pyarrow.array(entries, pyarrow.string()).take(at), absent if absent.any() else None)
             else:
-                found[field] = Cells(numpy.asarray(told, numpy.int64)[at])
+                found[field] = Cells(numpy.asarray(entries, numpy.int64)[at])
         return found
 
     def _plain(self, array: Any) -> Cells:
@@ -185,7 +185,7 @@ class Translator:
             return cells
         if kind == "version":
             good = pc.and_(pc.match_substring_regex(texts, "[0-9]"), pc.less_equal(pc.utf8_length(texts), 200))
-            self._strange(texts, good)
+            self._report_unrecognised(texts, good)
             texts = pc.if_else(good, texts, None)
         elif field in FIELDS:
             texts = _without_secrets(texts)
@@ -196,15 +196,15 @@ class Translator:
         """Encode integers as their own codes, and report any other values as unrecognised."""
         import pyarrow.compute as pc
 
-        self._strange(shown, good)
+        self._report_unrecognised(shown, good)
         return Cells(pc.if_else(good, pc.add(numbers, VALUES_FROM), UNKNOWN).fill_null(UNKNOWN).to_numpy(zero_copy_only=False).copy())
 
-    def _strange(self, texts: Any, good: Any) -> None:
+    def _report_unrecognised(self, texts: Any, good: Any) -> None:
         import pyarrow.compute as pc
 
-        strange = pc.invert(good.fill_null(True))
-        bad = texts.filter(strange)
-        self.strange = strange.to_numpy(zero_copy_only=False) if len(bad) else None
+        unrecognised = pc.invert(good.fill_null(True))
+        bad = texts.filter(unrecognised)
+        self.unrecognised = unrecognised.to_numpy(zero_copy_only=False) if len(bad) else None
         for count in pc.value_counts(bad).to_pylist() if len(bad) else []:
             self._tally.unknown(self.column.name, " ".join(str(count["values"]).split()), count["counts"])
 
@@ -281,9 +281,9 @@ def _agreed(field: str, lowest: Any, highest: Any, texts: Any, tally: Tally) -> 
     import numpy
     import pyarrow
 
-    told = highest != UNKNOWN
-    agree = told & (lowest == highest)
-    tally.disagree(field, int((told & ~agree).sum()))
+    stated = highest != UNKNOWN
+    agree = stated & (lowest == highest)
+    tally.disagree(field, int((stated & ~agree).sum()))
     codes = numpy.where(agree, highest, UNKNOWN)
     if texts is None:
         return Cells(codes)

@@ -29,7 +29,7 @@ class Line(NamedTuple):
 
     gives: str
     table: str | None = None
-    strange: Strange = ()
+    unrecognised: Strange = ()
     comment: str = ""
 
 
@@ -39,15 +39,15 @@ def lines_of_readings(
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     found = {}
     for role, reading in readings.items():
-        name, strange = TABLES[role], reading.strange
+        name, unrecognised = TABLES[role], reading.unrecognised
         about = "".join(f", {word}: {key_text(other)}" for word, other in reading.more.items())
         if reading.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
-            about, strange = f"{about}, others: ignored", ()
+            about, unrecognised = f"{about}, others: ignored", ()
         # A dash for the cluster software may mean that there is none, so `everywhere` must not fill it in.
-        about += _empty_words(strange) if role != "service" else ""
+        about += _empty_words(unrecognised) if role != "service" else ""
         about += ", item: all" if kind == "deployment" and listing_of(tables[name].fields[0]) else ""
         comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
-        found[reading.column] = Line(f"{{names: {name}{about}}}", name, strange, comment)
+        found[reading.column] = Line(f"{{names: {name}{about}}}", name, unrecognised, comment)
     return found
 
 
@@ -70,8 +70,8 @@ def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, 
     """Return the first column with the truth value of each of its words, if most are yes or no."""
     for column in columns[:1]:
         words = {fold(str(row[column])): str(row[column]) for row in rows if row[column]}.values()
-        said = {word: Column(column, ("cluster.failback",)).meaning(word) for word in sorted(words)}
-        truths: dict[str, object] = {word: meaning["cluster.failback"] for word, meaning in said.items() if meaning}
+        meanings = {word: Column(column, ("cluster.failback",)).meaning(word) for word in sorted(words)}
+        truths: dict[str, object] = {word: meaning["cluster.failback"] for word, meaning in meanings.items() if meaning}
         if truths and 2 * len(truths) >= len(words):
             return {column: truths}
     return {}
@@ -115,13 +115,15 @@ def lines_of_others(
             found[look.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
         elif proposal.table is not None:
             about += _empty_words(look.values) if proposal.table != TABLES["service"] else ""
-            found[look.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.strange)
+            found[look.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
         else:
             own = Column(look.name, (str(proposal.field),))
             silent = [text for text, _ in look.values if says_nothing(text)] if not is_name_of_item(str(proposal.field)) else []
             nothing = [text for text in silent if own.meaning(text) is None]
             about += f", unknown: [{', '.join(map(quoted, nothing))}]" if nothing else ""
-            found[look.name] = Line(f"{{field: {proposal.field}{about}}}" if about else str(proposal.field), strange=proposal.strange)
+            found[look.name] = Line(
+                f"{{field: {proposal.field}{about}}}" if about else str(proposal.field), unrecognised=proposal.unrecognised
+            )
     return found
 
 

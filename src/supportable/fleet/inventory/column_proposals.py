@@ -65,7 +65,7 @@ class Proposal(NamedTuple):
     table: str | None
     field: str | None
     item: int | None
-    strange: tuple[tuple[str, int], ...]
+    unrecognised: tuple[tuple[str, int], ...]
     sure: bool = True
     """Whether to map the column; otherwise the proposal appears only in a comment."""
 
@@ -88,9 +88,9 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
     if field is not None and (
         field in (*_CALLED, *_OF_ROLES.values()) or FIELDS[field].kind in ("text", "version", "integer", "date", "boolean")
     ):
-        share, strange = _known(look, _read(field))
+        share, unrecognised = _known(look, _read(field))
         if share >= _KNOWN_SHARE or not look.filled:
-            return Proposal(look, None, field, item if listing_of(field) else None, strange)
+            return Proposal(look, None, field, item if listing_of(field) else None, unrecognised)
     if field is None and not any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in look.values):
         return None
     if says_virtual(look, tables["hypervisors"]):
@@ -98,7 +98,7 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
     best: tuple[float, bool, Proposal] | None = None
     for table in (table for table in tables.values() if table.name not in _NOT_PROPOSED):
         in_table = _in_table(table)
-        share, strange = _known(look, in_table)
+        share, unrecognised = _known(look, in_table)
         speaks = bool(words & _words(table.name.removesuffix("s"))) or any(
             words >= _words(field.rpartition(".")[2]) for field in table.fields
         )
@@ -106,24 +106,24 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
             listing = listing_of(table.fields[0])
             # The rows decide which column holds the system or the application, unless each node has its own column.
             sure = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
-            made = Proposal(look, table.name, table.fields[0], item if listing else None, strange, sure)
+            made = Proposal(look, table.name, table.fields[0], item if listing else None, unrecognised, sure)
             best = max([best, (share, speaks, made)] if best else [(share, speaks, made)], key=lambda candidate: candidate[:2])
     for known in FIELDS.values():
         if known.kind != "name":
             continue
         own = _own(known)
-        share, strange = _known(look, own)
+        share, unrecognised = _known(look, own)
         speaks = known.name == field
         if share >= _KNOWN_SHARE and (speaks or _telling(look, (known.name,), own)) and (best is None or (share, speaks) > best[:2]):
             sure = speaks or known.name in _BY_VALUES or not words.isdisjoint(_words(known.name.partition(".")[2]) - _ANY_FIELD)
-            best = (share, speaks, Proposal(look, None, known.name, item if known.listing else None, strange, sure))
+            best = (share, speaks, Proposal(look, None, known.name, item if known.listing else None, unrecognised, sure))
     return best[2] if best is not None else None
 
 
 def field_proposal(look: ColumnLook, field: str) -> Proposal | None:
     """Propose the field that the header names, if enough values are valid for it."""
-    share, strange = _known(look, _read(field))
-    return Proposal(look, None, field, None, strange) if share >= _KNOWN_SHARE else None
+    share, unrecognised = _known(look, _read(field))
+    return Proposal(look, None, field, None, unrecognised) if share >= _KNOWN_SHARE else None
 
 
 def says_virtual(look: ColumnLook, hypervisors: NamesTable) -> bool:
@@ -161,10 +161,10 @@ def _telling(look: ColumnLook, given: Sequence[str], known: Callable[[str], bool
 
 def _known(look: ColumnLook, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
     """Return the share of rows with frequent values that pass the test, and the values that fail it."""
-    said = [(value, rows) for value, rows in look.values if not says_nothing(value) or test(value)]
-    seen = sum(rows for _, rows in said)
-    strange = tuple((value, rows) for value, rows in said if not test(value))
-    return (1 - sum(rows for _, rows in strange) / seen if seen else 0.0), strange
+    stated = [(value, rows) for value, rows in look.values if not says_nothing(value) or test(value)]
+    seen = sum(rows for _, rows in stated)
+    unrecognised = tuple((value, rows) for value, rows in stated if not test(value))
+    return (1 - sum(rows for _, rows in unrecognised) / seen if seen else 0.0), unrecognised
 
 
 def _called(name: str) -> str | None:

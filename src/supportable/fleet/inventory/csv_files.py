@@ -71,7 +71,7 @@ class CsvFile:
 
     def columns(self) -> dict[str, str]:
         """Return the columns of the header, without those that have neither a name nor any value in the first rows."""
-        form = self._looked()
+        form = self._detect_format()
         named = ((place, name) for place, name in enumerate(form.names) if place not in form.header.empty)
         return {name: ROUNDED if place in self._rounded else "text" for place, name in named}
 
@@ -79,7 +79,7 @@ class CsvFile:
         """Yield the rows of these columns, skipping malformed lines."""
         import pyarrow
 
-        form, read = self._looked(), self._made_whole()
+        form, read = self._detect_format(), self._readable_file()
         for note in self._notes:
             tally.note(f"{self.path.name}: {note}")
         # Name the columns by position, because DuckDB column names are case-insensitive.
@@ -118,7 +118,7 @@ class CsvFile:
             counts[kind] -= 1
         for kind, left in sorted(counts.items()):
             if left > 0:
-                tally.count_aside(_REASONS.get(kind, kind.lower()), left, lost=kind != _TITLE)
+                tally.count_skipped(_REASONS.get(kind, kind.lower()), left, lost=kind != _TITLE)
 
     def _source(self) -> Path:
         """Return the text file to read: the file itself, or the workbook sheet saved as CSV."""
@@ -131,7 +131,7 @@ class CsvFile:
                     self._notes.append(f"read the sheet `{sheet.name}`; ignored {', '.join(f'`{other}`' for other in sheet.others[:6])}")
         return self._text
 
-    def _looked(self) -> _Form:
+    def _detect_format(self) -> _Form:
         """Detect the encoding, delimiter and header from the start of the file, once."""
         if self._form is not None:
             return self._form
@@ -155,11 +155,11 @@ class CsvFile:
         self._form = _Form(how, header, told_apart(header.names))
         return self._form
 
-    def _made_whole(self) -> _Whole:
+    def _readable_file(self) -> _Whole:
         """Return the file for DuckDB to read: the original, or a cleaned copy."""
         if self._read is not None:
             return self._read
-        path, form = self._source(), self._looked()
+        path, form = self._source(), self._detect_format()
         through, folder = form.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
             flaws = flaws_of(path) if form.decoding.guessed else frozenset({"stated"})

@@ -30,7 +30,7 @@ class Everywhere:
         """Return the names of the marker columns for deployments, or for the items of a listing."""
         return [_mark(field) for field in self._facts if listing_of(field) == listing]
 
-    def spoken_of(self, column: Column, array: Any) -> dict[str, Cells]:
+    def markers_for(self, column: Column, array: Any) -> dict[str, Cells]:
         """Return the markers for one column of a batch."""
         import pyarrow
 

@@ -113,7 +113,7 @@ class JsonLines:
             connection = self._workspace.connect()
             try:
                 for first, lines in self._blocks():
-                    taken, numbers = self._sound(first, lines, tally)
+                    taken, numbers = self._valid_lines(first, lines, tally)
                     connection.register("block", pyarrow.table({"line": taken, "number": numbers}))
                     sound = "json_type(line) = 'OBJECT'" + "".join(f" AND {check}" for check in checks)
                     good = f"CASE WHEN json_valid(line) THEN coalesce({sound}, false) ELSE false END"
@@ -133,7 +133,7 @@ class JsonLines:
     def close(self) -> None:
         """Do nothing: no file stays open between reads."""
 
-    def _sound(self, first: int, lines: list[bytes], tally: Tally) -> tuple[Any, Any]:
+    def _valid_lines(self, first: int, lines: list[bytes], tally: Tally) -> tuple[Any, Any]:
         """Return the non-empty lines that are valid UTF-8, and their line numbers."""
         import pyarrow
 

@@ -146,7 +146,7 @@ class _Layout:
             if fleet.always_complete(_NODES):
                 complete &= numpy.diff(offsets) > 0
             if tally.lost and not fleet.despite_lost_rows:
-                tally.withdraw(int(complete.sum()))
+                tally.mark_incomplete(int(complete.sum()))
                 complete = numpy.zeros(len(starts), bool)
             numbers = merged_runs("the number of nodes", Cells(_column(table, "number")), starts, tally).codes
             if pc.any(pyarrow.array(numbers != UNKNOWN)).as_py():

@@ -32,9 +32,9 @@ class Header(NamedTuple):
 def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the most names and, on a tie, the earliest header."""
     sound = [record for record in first if record.wrong is None]
-    told = sound[0].text.lstrip("\ufeff").strip().strip('"') if sound else ""
-    if told.lower().startswith("sep=") and len(told) == 5:
-        sound, delimiter = sound[1:], delimiter or told[4]
+    first_line = sound[0].text.lstrip("\ufeff").strip().strip('"') if sound else ""
+    if first_line.lower().startswith("sep=") and len(first_line) == 5:
+        sound, delimiter = sound[1:], delimiter or first_line[4]
     found = [_header(sound, candidate) for candidate in ([delimiter] if delimiter else DELIMITERS)]
     return max(
         (header for header in found if header is not None), key=lambda header: (sum(map(bool, header.names)), -header.above), default=None

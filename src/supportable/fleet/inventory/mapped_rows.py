@@ -81,7 +81,7 @@ class MappedRows:
 
     def _typed(self, column: Column, types: dict[str, str]) -> Column:
         """Mark a column if a workbook stores its operating system versions as numbers."""
-        version = column_called(column.beside or column.name, types)
+        version = column_called(column.version_column or column.name, types)
         if SYSTEM not in column.reads or types.get(version) != ROUNDED:
             return column
         self.tally.note(f"`{version}` is numeric, so 8.10 reads as 8.1; such minor releases stay unknown unless you export it as text")
@@ -134,21 +134,21 @@ class MappedRows:
 
     def cells_of(self, columns: Sequence[Column], table: Any, place: Place, keys: Any) -> dict[str, Cells]:
         """Translate these columns of a batch into cells by field, unknown where they disagree. Doubts are recorded under `keys`."""
-        told: dict[str, list[Cells]] = {}
+        by_field: dict[str, list[Cells]] = {}
         for column in columns:
             array = table.column(table.schema.get_field_index(column.name))
-            if column.otherwise is not None:
-                array = texts_or(array, table.column(column.otherwise))
-            if column.beside is not None:
-                array = texts_together(array, table.column(table.schema.get_field_index(column.beside)))
-            for field, cells in (self._translators[id(column)].cells(array, place) | self.everywhere.spoken_of(column, array)).items():
-                told.setdefault(field, []).append(cells)
-            strange = self._translators[id(column)].strange
-            for field in _doubted_by(column) if strange is not None else ():
-                self.tally.dispute(field, keys.filter(strange).to_pylist())
+            if column.fallback_column is not None:
+                array = texts_or(array, table.column(column.fallback_column))
+            if column.version_column is not None:
+                array = texts_together(array, table.column(table.schema.get_field_index(column.version_column)))
+            for field, cells in (self._translators[id(column)].cells(array, place) | self.everywhere.markers_for(column, array)).items():
+                by_field.setdefault(field, []).append(cells)
+            unrecognised = self._translators[id(column)].unrecognised
+            for field in _doubted_by(column) if unrecognised is not None else ():
+                self.tally.dispute(field, keys.filter(unrecognised).to_pylist())
             for system, rows in self._translators[id(column)].uncovered.items():
                 self.tally.dispute(uncovered_mark(system), keys.filter(rows).to_pylist())
-        return {field: self._merged(field, many, keys) for field, many in told.items()}
+        return {field: self._merged(field, many, keys) for field, many in by_field.items()}
 
     def _merged(self, field: str, many: Sequence[Cells], keys: Any) -> Cells:
         if len(many) == 1:
@@ -169,14 +169,14 @@ class MappedRows:
         """Return each row's completeness code, and the codes of its stated item count (`None` if not mapped)."""
         import numpy
 
-        told = self._complete.get(listing, Completeness(listing))
-        whole = numpy.full(table.num_rows, YES if told.always else NO, numpy.int64)
+        rule = self._complete.get(listing, Completeness(listing))
+        whole = numpy.full(table.num_rows, YES if rule.always else NO, numpy.int64)
         # Borrow an integer field and a Boolean field to parse the column.
-        if told.number_column is not None:
-            return whole, self._one_column(Column(told.number_column, ("cluster.fencing_devices",), place=told.place), table, place)
-        if told.column is not None:
-            words = {fold(word): {"cluster.failback": value} for word, value in told.words.items()}
-            return self._one_column(Column(told.column, ("cluster.failback",), words, place=told.place), table, place), None
+        if rule.number_column is not None:
+            return whole, self._one_column(Column(rule.number_column, ("cluster.fencing_devices",), place=rule.place), table, place)
+        if rule.column is not None:
+            words = {fold(word): {"cluster.failback": value} for word, value in rule.words.items()}
+            return self._one_column(Column(rule.column, ("cluster.failback",), words, place=rule.place), table, place), None
         return whole, None
 
     def _one_column(self, column: Column, table: Any, place: Place) -> Any:
@@ -318,13 +318,13 @@ class MappedRows:
             positions, slots, nameless = numpy.repeat(numpy.arange(rows), counts), [shared], numpy.ones(rows, bool)
         cells = {}
         for field in (*self.mapping.fields_of(listing), *self.everywhere.marks(listing)):
-            told = [slot.get(field) for slot in slots]
+            per_slot = [slot.get(field) for slot in slots]
             if kept_as_text(field):
-                texts = [part.texts if part is not None else pyarrow.nulls(rows, pyarrow.string()) for part in told]
-                masks = [numpy.zeros(rows, bool) if part is None or part.absent is None else part.absent for part in told]
+                texts = [part.texts if part is not None else pyarrow.nulls(rows, pyarrow.string()) for part in per_slot]
+                masks = [numpy.zeros(rows, bool) if part is None or part.absent is None else part.absent for part in per_slot]
                 together = Cells(None, pyarrow.chunked_array(texts, pyarrow.string()).combine_chunks(), numpy.concatenate(masks))
             else:
-                together = Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if part is None else part.codes for part in told]))
+                together = Cells(numpy.concatenate([numpy.full(rows, UNKNOWN) if part is None else part.codes for part in per_slot]))
             cells[field] = together.take(positions)
         return cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless
 

@@ -63,7 +63,7 @@ class NamesTable(NamedTuple):
 class Column(NamedTuple):
     """One mapped column: its possible fields (or `nodes.name`), its translations by folded text, and the list item that it describes.
 
-    `reads` holds the fields that an untranslated text can set. `beside` is a column whose text is appended to this one's.
+    `reads` holds the fields that an untranslated text can set. `version_column` is a column whose text is appended to this one's.
     """
 
     name: str
@@ -74,12 +74,12 @@ class Column(NamedTuple):
     item: int | None = None
     place: Place = Place("")
     reads: tuple[str, ...] = ()
-    beside: str | None = None
-    quiet: bool = False
+    version_column: str | None = None
+    ignore_others: bool = False
     """Whether to ignore unrecognised text, because the column also contains unrelated values."""
     dates: str | None = None
     """The order of day, month and year in its dates, where the mapping states it."""
-    otherwise: str | None = None
+    fallback_column: str | None = None
     """A column that is read where this one is empty."""
     of: str | None = None
     """The product or system whose releases the column holds as bare numbers."""
@@ -118,7 +118,7 @@ class Column(NamedTuple):
         if folded in self.translations:
             return self.translations[folded]
         if self.reads:
-            return self._named(text.strip()) or (NOTHING if self.quiet else None)
+            return self._named(text.strip()) or (NOTHING if self.ignore_others else None)
         if self.field is None:
             return {self.fields[0]: text.strip()} if is_name_of_item(self.fields[0]) else None
         value = own_value(self.field, text, self.dates)
@@ -126,10 +126,10 @@ class Column(NamedTuple):
 
     def _named(self, text: str) -> Meaning | None:
         """Parse a text as a name, dropping a minor release that may have lost a trailing zero."""
-        said = read_as_words(with_subject(self.of, text), self.reads)
-        if said and self.rounded and _MAY_LACK_ZERO.search(text):
-            return {field: value for field, value in said.items() if field != "nodes.os.minor_release"}
-        return said
+        parsed = read_as_words(with_subject(self.of, text), self.reads)
+        if parsed and self.rounded and _MAY_LACK_ZERO.search(text):
+            return {field: value for field, value in parsed.items() if field != "nodes.os.minor_release"}
+        return parsed
 
 
 class Each(NamedTuple):
@@ -217,7 +217,7 @@ class InventoryMapping(NamedTuple):
         ]:
             read.setdefault(name, place)
         for column in self.columns:
-            for other in filter(None, (column.beside, column.otherwise)):
+            for other in filter(None, (column.version_column, column.fallback_column)):
                 read.setdefault(other, column.place)
         for name, _ in self.leave_out:
             read.setdefault(name, self.place)
@@ -266,11 +266,11 @@ def read_as_words(text: str, fields: tuple[str, ...], *, whole: bool = False) ->
     made = understand(text, field=fields[0])
     if made.mended or made.questions or (made.left and (whole or len(fields) == 1)):
         return None
-    said = {field: value for field, value in made.fields.items() if value is not ABSENT or field in SAID_ABSENT}
-    if made.left and fields[0] in ("nodes.os.release", "workload.product") and fields[0] not in said:
+    parsed = {field: value for field, value in made.fields.items() if value is not ABSENT or field in SAID_ABSENT}
+    if made.left and fields[0] in ("nodes.os.release", "workload.product") and fields[0] not in parsed:
         # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
         return None
-    return {field: said[field] for field in fields if field in said} or None
+    return {field: parsed[field] for field in fields if field in parsed} or None
 
 
 def with_subject(subject: str | None, text: str) -> str:

@@ -226,9 +226,7 @@ def _key_lines(
         ]
         few = [profile for profile in few if not any(_NO_NAME.fullmatch(text) for text, _ in profile.values)]
         for profile in sorted(few, key=lambda profile: -profile.different)[: 0 if lists_guests([look.name for look in looks]) else 3]:
-            found.append(
-                f"# key: {key_text(profile.name)}   # use instead if this is the cluster: {profile.different} values in {profile.filled} rows"
-            )
+            found.append(f"# key: {key_text(profile.name)}   # if this is the cluster: {profile.different} values in {profile.filled} rows")
         found.append("# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters")
     return found
 
@@ -292,7 +290,7 @@ def _names(lines: Iterable[Line]) -> list[str]:
     """List the unrecognised texts for the user to fill in; an empty entry stays unknown."""
     asked_of: dict[str, dict[str, tuple[str, int]]] = {}
     for line in lines:
-        for text, rows in line.strange if line.table is not None else ():
+        for text, rows in line.unrecognised if line.table is not None else ():
             if not says_nothing(text) and not EMPTY.fullmatch(text) and not (line.table == TABLES["system"] and uncovered_system(text)):
                 asked_of.setdefault(line.table or "", {}).setdefault(fold(text), (redacted(text), rows))
     found: list[str] = []
@@ -308,9 +306,9 @@ def _names(lines: Iterable[Line]) -> list[str]:
 
 def _remark(line: Line) -> str:
     """Return the comment for a line. For a single-field column, it lists the unrecognised values."""
-    if line.table is not None or not line.strange:
+    if line.table is not None or not line.unrecognised:
         return f"   # {line.comment}" if line.comment else ""
-    return f"   # not recognised: {_shown(line.strange)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
+    return f"   # not recognised: {_shown(line.unrecognised)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
 def _numbers(name: str, looks: Sequence[ColumnLook]) -> bool:

@@ -25,15 +25,15 @@ _AT_MOST = 5_000_000
 class ClusterOf:
     """The clusters of machines, read once."""
 
-    def __init__(self, told: Members, tally: Tally) -> None:
-        self._told, self._tally = told, tally
+    def __init__(self, members: Members, tally: Tally) -> None:
+        self._members, self._tally = members, tally
         self._clusters: dict[str, str | None] = {}
         for machine, cluster in self._pairs():
             before = self._clusters.setdefault(machine, cluster)
             if before != cluster:
                 self._clusters[machine] = None
         if len(self._clusters) > _AT_MOST:
-            raise InventoryError(f"more than {_AT_MOST} machines", told.place, "join the two files in a database first")
+            raise InventoryError(f"more than {_AT_MOST} machines", members.place, "join the two files in a database first")
 
     def keys(self, machines: Any) -> Any:
         """Return the key of each machine, or NULL if it is listed in two clusters."""
@@ -44,19 +44,19 @@ class ClusterOf:
         made = [self._clusters.get(item_key("nodes", name), name) for name in names]
         for name, key in zip(names, made, strict=True):
             if key is None:
-                self._tally.note(f"{self._told.file}: `{name}` is listed in two clusters")
+                self._tally.note(f"{self._members.file}: `{name}` is listed in two clusters")
             elif item_key("nodes", name) not in self._clusters:
                 self._tally.note_grouping(SOME_ALONE)
         return pyarrow.array(made, pyarrow.string()).take(encoded.indices)
 
     def _pairs(self) -> Iterator[tuple[str, str]]:
         read = Tally()
-        with open_inventory(str(Path(self._told.place.file).parent / self._told.file)) as inventory:
-            for batch in inventory.batches([self._told.node, self._told.cluster], {}, read):
+        with open_inventory(str(Path(self._members.place.file).parent / self._members.file)) as inventory:
+            for batch in inventory.batches([self._members.node, self._members.cluster], {}, read):
                 machines, clusters = (text_column(column).to_pylist() for column in batch.columns.columns)
                 for machine, cluster in zip(machines, clusters, strict=True):
                     if machine and cluster and not re.match(NO_CLUSTER, cluster):
                         yield item_key("nodes", machine), cluster
         if read.lost:
             self._tally.lost = True
-            self._tally.note(f"{self._told.file}: {many(read.report().rows_set_aside, 'row')} could not be read")
+            self._tally.note(f"{self._members.file}: {many(read.report().rows_set_aside, 'row')} could not be read")

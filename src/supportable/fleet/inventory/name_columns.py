@@ -30,7 +30,7 @@ class Reading(NamedTuple):
 
     column: str
     more: Mapping[str, str] = {}
-    strange: tuple[tuple[str, int], ...] = ()
+    unrecognised: tuple[tuple[str, int], ...] = ()
     releases: int = 0
     """The number of rows for which it yields a release."""
 
@@ -54,8 +54,8 @@ def best_reading(
         weight = 2 if way.column in called.get(role, ()) else 1
         score = weight * releases, weight * sum(count for count, _ in known), sum(count * len(meaning) for count, meaning in known)
         if texts and score > most and (known or weight == 2):
-            strange = tuple((text, count) for text, count, meaning in texts if main.isdisjoint(meaning))
-            best, most = way._replace(strange=strange, releases=releases), score
+            unrecognised = tuple((text, count) for text, count, meaning in texts if main.isdisjoint(meaning))
+            best, most = way._replace(unrecognised=unrecognised, releases=releases), score
     if role in WITH_RELEASES and (best is None or not best.releases):
         return max(_bare_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
     return best

@@ -13,6 +13,7 @@ from typing import Any
 from supportable.errors import InventoryError, Place
 from supportable.fleet.inventory.report import InventoryReport, Tally
 from supportable.fleet.rows import KEY
+from supportable.pages.numbers import many
 
 ROWS_AT_ONCE = 1 << 16
 _HINT = "use `--mapping`, or convert the inventory first with `supportable fleet normalise`"
@@ -46,7 +47,7 @@ class NormalFleet:
                 without = batch.column(KEY).null_count
                 if without:
                     hint = "each row needs the key of its deployment"
-                    raise InventoryError(f"{without} rows have no key", Place(self.where), hint)
+                    raise InventoryError(f"{many(without, 'row')} without a key", Place(self.where), hint)
                 if batch.num_rows:
                     self.tally.rows += batch.num_rows
                     self.tally.deployments += batch.num_rows
@@ -59,8 +60,8 @@ class NormalFleet:
         return self.tally.report()
 
     def _unreadable(self, error: Exception) -> InventoryError:
-        said = str(error).splitlines()[0] if str(error) else type(error).__name__
-        return InventoryError(f"cannot be read as Parquet: {said}", Place(self.where), _HINT)
+        message = str(error).splitlines()[0] if str(error) else type(error).__name__
+        return InventoryError(f"cannot be read as Parquet: {message}", Place(self.where), _HINT)
 
 
 def report_of_normal(rows: int) -> InventoryReport:

@@ -150,12 +150,12 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
                 problems.say(f"the name `{name.text}` sets no fields", gives.place, "write `{FIELD: VALUE}`")
             elif gives.text:
                 # An everyday product name. An empty entry is an unanswered question and stays unknown.
-                said = before.meaning(gives.text, whole=True)
-                if said is None:
+                parsed = before.meaning(gives.text, whole=True)
+                if parsed is None:
                     problems.say(
                         f"`{gives.text}` was not recognised or is ambiguous", gives.place, "write the full name, or `{FIELD: VALUE}`"
                     )
-                own[fold(name.text)] = said or {}
+                own[fold(name.text)] = parsed or {}
         tables[key.text] = before._replace(entries={**before.entries, **own})
     return tables
 
@@ -200,7 +200,7 @@ def _columns(
             problems.say(
                 f"`{column.fields[0]}` is not a field of the {inside}", node.place, f"columns inside `{inside}` must map to `{inside}.*`"
             )
-        elif inside is not None and (column.beside or column.otherwise):
+        elif inside is not None and (column.version_column or column.fallback_column):
             problems.say("`with` and `or` cannot be used inside `each`", node.place, "remove them")
         elif inside is None and rows == "node" and (listing not in (None, "nodes") or column.item is not None):
             what = f"`{column.fields[0]}` cannot be used" if column.item is None else "`item` cannot be used"
@@ -282,11 +282,11 @@ def _column_of_names(
         problems.say(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
         return None
     entries, fields, gives = tables[table].entries, tables[table].fields, tables[table].gives
-    beside = word_at(node, "with", problems) if node.get("with") is not None else None
+    version_column = word_at(node, "with", problems) if node.get("with") is not None else None
     if len({listing_of(name) for name in fields}) > 1 or not fields:
         problems.say(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
-    quiet = node.get("others") is not None and word_at(node, "others", problems, ("ignored",)) == "ignored"
+    ignore_others = node.get("others") is not None and word_at(node, "others", problems, ("ignored",)) == "ignored"
     return Column(
         name=key.text,
         fields=fields,
@@ -295,9 +295,9 @@ def _column_of_names(
         item=item,
         place=key.place,
         reads=gives,
-        beside=beside,
-        quiet=quiet,
-        otherwise=word_at(node, "or", problems) if node.get("or") is not None else None,
+        version_column=version_column,
+        ignore_others=ignore_others,
+        fallback_column=word_at(node, "or", problems) if node.get("or") is not None else None,
         of=word_at(node, "of", problems) if node.get("of") is not None else None,
     )
 
@@ -413,12 +413,12 @@ def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problem
             continue
         text = node.text if isinstance(node, Scalar) else "none"
         more = [name for table in tables.values() if field.name in table.gives[:2] for name in table.gives if name != "nodes.virtual"]
-        said = read_as_words(text, (field.name, *more), whole=True) or {}
+        parsed = read_as_words(text, (field.name, *more), whole=True) or {}
         if field.name.endswith("extended_support") and fold(text) in ("no", "nothing", "nein"):
-            said = {field.name: ABSENT}
-        value = said[field.name] if field.name in said else _value(field, node, problems)
+            parsed = {field.name: ABSENT}
+        value = parsed[field.name] if field.name in parsed else _value(field, node, problems)
         if value is not None:
-            found = {**said, **found, field.name: value}
+            found = {**parsed, **found, field.name: value}
     return found
 
 

@@ -122,7 +122,7 @@ class Tally:
         if len(self._aside) < EXAMPLES_AT_MOST:
             self._aside.append(SetAside(place, reason))
 
-    def count_aside(self, kind: str, rows: int, *, lost: bool = True) -> None:
+    def count_skipped(self, kind: str, rows: int, *, lost: bool = True) -> None:
         """Count skipped rows without listing them."""
         self._reasons[kind] += rows
         self.lost |= lost
@@ -132,7 +132,7 @@ class Tally:
         """How many more examples can be listed."""
         return EXAMPLES_AT_MOST - len(self._aside)
 
-    def withdraw(self, deployments: int) -> None:
+    def mark_incomplete(self, deployments: int) -> None:
         """Record deployments whose node list may be missing a skipped row."""
         self._in_doubt += deployments
 

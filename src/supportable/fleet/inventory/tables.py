@@ -175,8 +175,8 @@ class PostgresqlTable:
 
     def _error_of(self, error: Any) -> InventoryError:
         """Wrap the server's message about the statement, which contains no secrets."""
-        said = error.diag.message_primary or "the connection to the server was lost"
-        return InventoryError(f"the table cannot be read: {first_line(Exception(said))}", self.place)
+        message = error.diag.message_primary or "the connection to the server was lost"
+        return InventoryError(f"the table cannot be read: {first_line(Exception(message))}", self.place)
 
 
 def connected(url: str, table: str, what: str, failed: type[SupportableError]) -> tuple[Any, Place]:

@@ -104,5 +104,5 @@ def _is_truth(text: str) -> bool:
 
 def _share(look: ColumnLook, test: Callable[[str], bool]) -> float:
     """Return the share of a column's distinct texts that pass the test."""
-    said = [text for text, _ in look.values if not says_nothing(text)]
-    return sum(map(test, said)) / len(said) if said else 0.0
+    stated = [text for text, _ in look.values if not says_nothing(text)]
+    return sum(map(test, stated)) / len(stated) if stated else 0.0

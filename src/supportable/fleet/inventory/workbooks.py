@@ -43,8 +43,8 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
                 if _shown(metadata) or metadata.name == name
             }
     except (calamine.CalamineError, OSError, ValueError) as error:
-        said = "it is password-protected" if isinstance(error, calamine.PasswordError) else str(error).splitlines()[0]
-        raise InventoryError(f"the workbook cannot be read: {said}", Place(str(path)), "save the sheet as CSV") from None
+        message = "it is password-protected" if isinstance(error, calamine.PasswordError) else str(error).splitlines()[0]
+        raise InventoryError(f"the workbook cannot be read: {message}", Place(str(path)), "save the sheet as CSV") from None
     filled = [title for title, sheet in sheets.items() if sheet.height > 1]
     if name is not None and name not in sheets:
         near = nearest(name, sheets)

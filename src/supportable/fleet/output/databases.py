@@ -329,8 +329,8 @@ class _Postgresql:
             unsure = "check the table: it either contains all rows or is unchanged"
             return OutputError("the connection to the server was lost", self.place, unsure if self._committing else NOTHING_WRITTEN)
         what, hint = _POSTGRESQL_SAID.get(error.sqlstate, ("", ""))
-        said = what or first_line(Exception(error.diag.message_primary or type(error).__name__))
-        return OutputError(f"cannot be written: {said}", self.place, hint or NOTHING_WRITTEN)
+        message = what or first_line(Exception(error.diag.message_primary or type(error).__name__))
+        return OutputError(f"cannot be written: {message}", self.place, hint or NOTHING_WRITTEN)
 
 
 _POSTGRESQL_SAID = {

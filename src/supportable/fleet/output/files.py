@@ -239,8 +239,8 @@ def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[No
 
 def reason(error: BaseException) -> str:
     """Return why something could not be written, in a few words."""
-    number, said = getattr(error, "errno", None), getattr(error, "strerror", None) or first_line(error)
+    number, message = getattr(error, "errno", None), getattr(error, "strerror", None) or first_line(error)
     for code, words in _REASONS.items():
         if number == code or os.strerror(code) in str(error):
             return words
-    return str(said).lower() if isinstance(error, OSError) and number is not None and said == os.strerror(number) else str(said)
+    return str(message).lower() if isinstance(error, OSError) and number is not None and message == os.strerror(number) else str(message)

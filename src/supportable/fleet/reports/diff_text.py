@@ -19,8 +19,8 @@ def render_diff(found: FleetDiff, width: int = 80, full: bool = False) -> str:
     """Render the comparison. Issuers without changes appear only with `full`, or if there are no answers."""
     lines = [*_side("before", found.before, width), *_side("after", found.after, width)]
     lines += filled(printable(diff_headline(found)), width, 0, 2)
-    for said in lost_on_sides(found):
-        lines += filled(printable(said), width, 0, 2)
+    for sentence in lost_on_sides(found):
+        lines += filled(printable(sentence), width, 0, 2)
     kind = None
     for change in found.changed or ():
         if change.kind != kind:

@@ -28,8 +28,8 @@ def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -
     first, until, known = map(day_in_words, (found.first, found.until, found.known))
     dates = f"from {first} to {until} if nothing is changed, based on policies published up to {known}"
     lines = filled(f"{printable(found.where)}: {counted_in_words(found.report)}, {dates}", width, 0, 2)
-    for said in (*answers_in_words(found.answers, found.report), forecast_headline(found), *about_rows(found.report)):
-        lines += filled(printable(said), width, 0, 2)
+    for sentence in (*answers_in_words(found.answers, found.report), forecast_headline(found), *about_rows(found.report)):
+        lines += filled(printable(sentence), width, 0, 2)
     # If there are answers, the levels by issuer are only details.
     brief = bool(found.losses) or found.answers is not None
     if found.losses or (brief and other_falls(found)):

@@ -145,9 +145,9 @@ def fall_words(issuer: str, turn: Turn) -> str:
     return f"From {day_in_words(turn.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
 
-def matter_words(matter: Matter) -> str:
+def matter_words(problem: Matter) -> str:
     """Describe a problem, including the purchase that would resolve it."""
-    return f"{matter.text.rstrip('.')}, unless {matter.unless}." if matter.unless else matter.text
+    return f"{problem.text.rstrip('.')}, unless {problem.unless}." if problem.unless else problem.text
 
 
 def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
@@ -181,11 +181,11 @@ def diff_headline(found: FleetDiff) -> str:
         counts[change.kind] = counts.get(change.kind, 0) + change.deployments
     if not counts:
         return "No answer changed." if any(issuer.changes for issuer in found.issuers) else "Nothing changed."
-    told: list[str] = []
+    phrases: list[str] = []
     for kind, count in counts.items():
-        what = many(count, noun_of(found.reports[-1])) if not told else number(count)
-        told.append(f"{what} {_CHANGED_VERBS[kind][count != 1]}")
-    return f"{', '.join(told)}."
+        what = many(count, noun_of(found.reports[-1])) if not phrases else number(count)
+        phrases.append(f"{what} {_CHANGED_VERBS[kind][count != 1]}")
+    return f"{', '.join(phrases)}."
 
 
 def lost_on_sides(found: FleetDiff) -> list[str]:
@@ -197,8 +197,8 @@ def lost_on_sides(found: FleetDiff) -> list[str]:
 def loss_words(loss: Loss, noun: str = "cluster", answers: FleetAnswers | None = None) -> str:
     """Describe an end of support and whom it affects. `answers` shows whether the groups are customers.
 
-    >>> loss_words(Loss("2027-01-12", "Windows Server 2016 leaves support", 5, ()))
-    'Windows Server 2016 leaves support on 12 January 2027, affecting 5 clusters'
+    >>> loss_words(Loss("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
+    'Windows Server 2016 reaches end of support on 12 January 2027, affecting 5 clusters'
     """
     customers = f" of {many(len(loss.groups), 'customer')}" if len(loss.groups) > 1 else f" of {loss.groups[0][0]}" if loss.groups else ""
     if len(loss.groups) > 1 and answers is not None and answers.label.lower() != "customer":
@@ -212,8 +212,8 @@ def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
     >>> groups_words((("Contoso", 2), ("Fabrikam", 1)))
     'Contoso (2), Fabrikam'
     """
-    told = ", ".join(f"{name} ({number(count)})" if count > 1 else name for name, count in groups[:shown])
-    return f"{told}, and {many(len(groups) - shown, 'other')}" if len(groups) > shown else told
+    listed = ", ".join(f"{name} ({number(count)})" if count > 1 else name for name, count in groups[:shown])
+    return f"{listed}, and {many(len(groups) - shown, 'other')}" if len(groups) > shown else listed
 
 
 def lost_rows(report: Any) -> str | None:

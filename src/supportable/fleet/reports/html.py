@@ -99,7 +99,7 @@ def render_check(found: FleetCheck) -> str:
         matter_words=matter_words,
         open_points=open_points,
         headline=check_headline(found),
-        beside=[said for said in beside if said not in below],
+        beside=[sentence for sentence in beside if sentence not in below],
         missing=list(summary.missing(found.report)) if below else [],
         below=below,
         days=days_in_words(found.as_of, found.known),

@@ -41,10 +41,10 @@ def render_forecast(found: FleetForecast) -> str:
     calendar.add("x-wr-calname", f"Support dates for {printable(found.where)}")
     ends = {loss.day for loss in found.losses}
     # An end of support is shown on its last day, so the level drop on the next day gets no second event.
-    told = {turn.day for issuer in found.issuers for turn in issuer.turns if day_from(turn.day, -1) not in ends}
-    days, noun = sorted({*ends, *told}), noun_of(found.report)
+    change_days = {turn.day for issuer in found.issuers for turn in issuer.turns if day_from(turn.day, -1) not in ends}
+    days, noun = sorted({*ends, *change_days}), noun_of(found.report)
     for day in days:
-        turns = [(issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.day == day and day in told]
+        turns = [(issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.day == day and day in change_days]
         losses = [loss for loss in found.losses if loss.day == day]
         event = Event()
         summary = "; ".join(f"{loss.text}: {many(loss.deployments, noun)}" for loss in losses) or _summary(turns)
@@ -106,7 +106,7 @@ def _because(title: str, reasons: Sequence[Reason], says: Mapping[str, str]) -> 
     if reasons:
         yield f"  {title}"
     for reason in reasons[:CLAUSES_SHOWN]:
-        said = printable(reason.finding).rstrip(".") if reason.finding else clause_words(reason.clause, says)
-        yield f"  {number(reason.deployments)} {said}, for example {printable(reason.key)}"
+        text = printable(reason.finding).rstrip(".") if reason.finding else clause_words(reason.clause, says)
+        yield f"  {number(reason.deployments)} {text}, for example {printable(reason.key)}"
     if len(reasons) > CLAUSES_SHOWN:
         yield f"  and {many(len(reasons) - CLAUSES_SHOWN, 'more rule')}"

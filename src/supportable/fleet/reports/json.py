@@ -62,7 +62,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         **statuses(answers),
         "in_support": answers.in_support,
         "ended_unless_bought": answers.ended,
-        "matters": [_matter(matter) for matter in answers.matters],
+        "matters": [_matter(problem) for problem in answers.matters],
         "questions": [{"text": text, "deployments": count} for text, count in answers.questions],
         "groups": [
             {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
@@ -82,8 +82,8 @@ def statuses(answers: FleetAnswers) -> dict[str, Any]:
 def _matter(item: Matter | Loss) -> dict[str, Any]:
     """Convert a problem or an end of support to plain values."""
     groups = [{"value": name, "deployments": count} for name, count in item.groups]
-    told = {name: value for name, value in item._asdict().items() if name != "also"}
-    return {**told, "keys": list(item.keys), "groups": groups}
+    values = {name: value for name, value in item._asdict().items() if name != "also"}
+    return {**values, "keys": list(item.keys), "groups": groups}
 
 
 def render_forecast(found: FleetForecast) -> str:

@@ -68,7 +68,7 @@ def _counted(texts: Groups) -> list[dict[str, Any]]:
 def _lift(lift: Lift) -> dict[str, Any]:
     step = lift.round
     return {
-        "changes": [_told(told) for told in lift.changes],
+        "changes": [_told(report) for report in lift.changes],
         "lifts": step.lifts,
         "lifted_so_far": step.in_all,
         "points": step.points,
@@ -77,14 +77,14 @@ def _lift(lift: Lift) -> dict[str, Any]:
     }
 
 
-def _told(told: ChangeReport) -> dict[str, Any]:
+def _told(report: ChangeReport) -> dict[str, Any]:
     return {
-        **_change(told.change),
-        "does": change_words(told),
-        "deployments": told.deployments,
-        "turns_out": _values(told.turns_out),
-        "comes_with": [{"field": field, "values": _values(values)} for field, values in told.comes_with],
-        "asked_by": [{"clause": clause, "deployments": count} for clause, count in told.clauses],
+        **_change(report.change),
+        "does": change_words(report),
+        "deployments": report.deployments,
+        "turns_out": _values(report.turns_out),
+        "comes_with": [{"field": field, "values": _values(values)} for field, values in report.comes_with],
+        "asked_by": [{"clause": clause, "deployments": count} for clause, count in report.clauses],
     }
 
 

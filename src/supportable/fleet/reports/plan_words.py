@@ -64,15 +64,15 @@ def own_name(owner: str, names: Sequence[str]) -> str:
     return names[int(place) - 1] if place.isdigit() and int(place) <= len(names) else owner
 
 
-def change_words(told: ChangeReport) -> str:
+def change_words(report: ChangeReport) -> str:
     """Describe one change as an instruction."""
-    change = told.change
+    change = report.change
     if change.field in LISTINGS:
         return f"check that the list of {change.field} is complete"
     if change.kind == "look":
         return f"check {change.field}"
     assert change.value is not None
-    return inside(done_words(told.does, change.field, change.value))
+    return inside(done_words(report.does, change.field, change.value))
 
 
 def head(planned: FleetPlanned) -> str:
@@ -124,8 +124,8 @@ def by_day(planned: FleetPlanned) -> list[tuple[str, list[Job]]]:
 
 def why(job: Job) -> str:
     """Describe the reasons for a job, with counts for those that apply to only some of its clusters."""
-    told = [text if count == job.deployments else f"{text.rstrip('.')} ({number(count)})." for text, count in job.why[:_WHY_MAX]]
-    return " ".join(told) + (f" And {number(len(job.why) - _WHY_MAX)} more." if len(job.why) > _WHY_MAX else "")
+    reasons = [text if count == job.deployments else f"{text.rstrip('.')} ({number(count)})." for text, count in job.why[:_WHY_MAX]]
+    return " ".join(reasons) + (f" And {number(len(job.why) - _WHY_MAX)} more." if len(job.why) > _WHY_MAX else "")
 
 
 def takes(job: Job) -> str:
@@ -136,8 +136,8 @@ def takes(job: Job) -> str:
 def which(job: Job) -> str:
     """List example clusters of a job, and their owners."""
     more = [f"{number(job.deployments - len(job.keys))} more"] if job.deployments > len(job.keys) else []
-    whose = job.groups[0][0] if job.groups and job.groups[0][1] == job.deployments else groups_words(job.groups)
-    return joined([*job.keys, *more]) + (f" ({whose})" if whose else "")
+    owners = job.groups[0][0] if job.groups and job.groups[0][1] == job.deployments else groups_words(job.groups)
+    return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 
 def lists(planned: FleetPlanned) -> list[tuple[str, Groups]]:

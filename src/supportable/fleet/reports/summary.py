@@ -23,7 +23,7 @@ STANDINGS = {
     "not-supported": LABELS["not-supported"],
     "limited": LABELS["limited"],
     ENDED: "Support ended, unless extended",
-    "open": "More information needed",
+    "open": LABELS["open"],
     "not-covered": "Not covered by any policy",
     IN_SUPPORT: "In support (life cycle only)",
     CONDITIONAL: LABELS[CONDITIONAL],
@@ -100,9 +100,9 @@ def reasons(action: Action) -> str:
     """Return why an action is needed, with numbers where the reasons differ."""
     if len(action.why) == 1:
         return action.why[0][0]
-    told = [f"{text.rstrip('.')} ({number(count)})." for text, count in action.why[:_REASONS_SHOWN]]
+    listed = [f"{text.rstrip('.')} ({number(count)})." for text, count in action.why[:_REASONS_SHOWN]]
     others = sum(count for _, count in action.why[_REASONS_SHOWN:])
-    return " ".join([*told, *([f"Other reasons ({number(others)})."] if others else [])])
+    return " ".join([*listed, *([f"Other reasons ({number(others)})."] if others else [])])
 
 
 def terms(action: Action) -> Iterator[str]:

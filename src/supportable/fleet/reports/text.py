@@ -33,8 +33,8 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
     dates = days_in_words(fleet.as_of, fleet.known)
     lines = [*filled(f"{printable(fleet.where)}: {counted_in_words(fleet.report)}, {dates}", width, 0, 2)]
     lines += filled(printable(check_headline(fleet)), width, 0, 2)
-    for said in beside_headline(fleet):
-        lines += filled(printable(said), width, 0, 2)
+    for sentence in beside_headline(fleet):
+        lines += filled(printable(sentence), width, 0, 2)
     lines += ["", *_answers(fleet, width)]
     if full or fleet.answers is None:
         lines += ["", "By vendor, without assumptions"]
@@ -69,15 +69,17 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
         for status, count in shown_apart(answers).items():
             if count:
                 yield f"  {number(count):>12}  {share(count, whole):>7}  {STATUS_WORDS[status]}"
-    matters = fleet.ended if answers is None else answers.matters
-    if matters:
+    problems = fleet.ended if answers is None else answers.matters
+    if problems:
         yield "Problems"
-        for matter in matters[:SHOWN]:
-            yield from counted_line(matter.deployments, printable(f"{matter_words(matter)} {_whose(matter.groups, matter.keys)}"), width)
-        yield from _more(matters, "problem")
-        if matters[0].fix:
+        for problem in problems[:SHOWN]:
+            yield from counted_line(
+                problem.deployments, printable(f"{matter_words(problem)} {_whose(problem.groups, problem.keys)}"), width
+            )
+        yield from _more(problems, "problem")
+        if problems[0].fix:
             yield "First action"
-            yield from counted_line(matters[0].deployments, printable(matters[0].fix), width)
+            yield from counted_line(problems[0].deployments, printable(problems[0].fix), width)
     for title, points in open_points(answers) if answers is not None else ():
         yield title
         for text, count in points[:POINTS_SHOWN]:
@@ -109,8 +111,8 @@ def counted_line(count: int, text: str, width: int) -> Iterator[str]:
 
 def clause_words(clause: str, says: Mapping[str, str]) -> str:
     """Return a clause's id and text."""
-    said = printable(says.get(clause, ""))
-    return f"{printable(clause)}: {said}" if said else printable(clause)
+    rule_text = printable(says.get(clause, ""))
+    return f"{printable(clause)}: {rule_text}" if rule_text else printable(clause)
 
 
 def reason_lines(reasons: Sequence[Reason], says: Mapping[str, str], width: int) -> Iterator[str]:
@@ -137,8 +139,8 @@ def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) 
     if issuer_summary.failed:
         yield "Failed requirements"
         for clause, count in issuer_summary.failed[:SHOWN]:
-            said = printable(says.get(clause, ""))
-            yield from counted_line(count, f"{printable(clause)} not met{': ' if said else ''}{said}", width)
+            rule_text = printable(says.get(clause, ""))
+            yield from counted_line(count, f"{printable(clause)} not met{': ' if rule_text else ''}{rule_text}", width)
         yield from _more(issuer_summary.failed)
     undecided = issuer_summary.levels.get("undecided", 0)
     if undecided:
@@ -154,7 +156,8 @@ def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) 
         if not issuer_summary.deciding:
             yield from filled("no single fact decides any of them; `-o` lists the facts needed for each deployment", width, 2, 4)
         if issuer_summary.searched < undecided:
-            text = f"computed for {number(issuer_summary.searched)} of {number(undecided)} undecided; the rest have too many distinct configurations"
+            share_searched = f"{number(issuer_summary.searched)} of {number(undecided)}"
+            text = f"computed for {share_searched} undecided; the rest have too many distinct configurations"
             yield from filled(text, width, 2, 4)
     for name, groups in issuer_summary.groups.items():
         yield from _groups(name, groups, width)
