@@ -118,7 +118,7 @@ def test_nothing_is_planned_for_unknown_software(inventory, tmp_path):
     assert found.deployments["not known"] == found.planned > 0
     assert all(json.loads(line)["changes"] is None for line in out.read_text().splitlines())
     text = " ".join(render(found, "text", 80).split())
-    assert f"For {found.planned}, the plan depends on a question" in text and "Which operating system" in text
+    assert f"For {found.planned} clusters, the plan depends on a question" in text and "Which operating system" in text
     assert {"field": "nodes.os.release", "deployments": found.planned} in json.loads(render(found, "json", 80))["find_out_first"]
 
 
@@ -224,4 +224,4 @@ def test_unplanned_configurations_are_counted(inventory, monkeypatch):
     monkeypatch.setattr(fleet_plan, "CONFIGURATIONS_MAX", 1)
     found = plan_fleet(Asked(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)
 
-    assert f"For {found.deployments['not searched']}, no plan was made" in render(found, "text", 200)
+    assert f"For {found.deployments['not searched']} clusters, no plan was made" in render(found, "text", 200)

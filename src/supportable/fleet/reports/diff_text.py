@@ -8,7 +8,7 @@ from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.headline import CHANGED, diff_headline, lost_on_sides
 from supportable.fleet.reports.text import counted_line, reason_lines, unread
-from supportable.fleet.reports.words import change_in_words, kind_of, owed, owed_in_all
+from supportable.fleet.reports.words import CAUSE_LABELS, change_in_words, kind_of, owed, owed_in_all
 from supportable.fleet.results import KINDS, FleetDiff, IssuerDiff, Shares, Side
 from supportable.pages.levels import added_up, by_level, level_words
 from supportable.pages.numbers import many, number
@@ -62,7 +62,7 @@ def _issuer(issuer_diff: IssuerDiff, says: Mapping[str, str], width: int) -> Ite
 
 
 def _owed(shares: Shares) -> str:
-    return ", ".join(f"{name} {text}" for name, text in owed(shares))
+    return ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in owed(shares))
 
 
 def _levels(issuer_diff: IssuerDiff) -> Iterator[str]:

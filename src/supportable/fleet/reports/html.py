@@ -33,7 +33,17 @@ from supportable.fleet.reports.headline import (
     the_others,
 )
 from supportable.fleet.reports.pictures import curve
-from supportable.fleet.reports.words import OWED_TO, how_to_get, kind_of, next_drop, owed, owed_in_all, turn_words
+from supportable.fleet.reports.words import (
+    CAUSE_LABELS,
+    OWED_TO,
+    change_in_words,
+    how_to_get,
+    kind_of,
+    next_drop,
+    owed,
+    owed_in_all,
+    turn_words,
+)
 from supportable.fleet.results import (
     KINDS,
     FleetCheck,
@@ -66,10 +76,12 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
     **FILTERS,
     "fill": lambda name: name if name in (ENDED, IN_SUPPORT) else FILTERS["fill"](name),
     "kind_of_move": lambda count, kind: kind_of(kind, count),
+    "change_in_words": change_in_words,
+    "cause_label": CAUSE_LABELS.get,
     "how_to_get": how_to_get,
     "owed": _owed,
     "owed_in_all": owed_in_all,
-    "owed_spoken": lambda shares: "caused by " + ", ".join(f"{name} {text}" for name, text in _owed(shares)),
+    "owed_spoken": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _owed(shares)),
     "turn_words": turn_words,
     "next_drop": next_drop,
     "vendor": issuer_name,

@@ -105,12 +105,15 @@ def headline(planned: FleetPlanned) -> str:
 
 def beside(planned: FleetPlanned) -> Iterator[str]:
     """Yield sentences about the remaining clusters and the skipped rows."""
+    noun = noun_of(planned.report)
     if planned.lasting:
-        yield f"No change is needed for {number(planned.lasting)}."
-    yield from (words.format(number(planned.deployments[outcome])) for outcome, words in _OTHERS.items() if planned.deployments[outcome])
+        yield f"No change is needed for {many(planned.lasting, noun)}."
+    yield from (
+        words.format(many(planned.deployments[outcome], noun)) for outcome, words in _OTHERS.items() if planned.deployments[outcome]
+    )
     silent = planned.report.deployments - planned.planned - planned.lasting
     if silent:
-        yield f"The selected policies do not cover {number(silent)}."
+        yield f"The selected policies do not cover {many(silent, noun)}."
     yield from without_release(planned.report)
     lost = lost_rows(planned.report)
     if lost is not None:

@@ -101,7 +101,7 @@ def loss_lines(losses: Iterable[Loss], width: int) -> Iterator[str]:
 
 def _whose(groups: Groups, keys: Sequence[str]) -> str:
     """List the owners of some deployments, or example keys if there are no labels."""
-    return f"{groups_words(groups)}." if groups else f"For example: {', '.join(keys[:3])}."
+    return f"Affects {groups_words(groups)}." if groups else f"For example: {', '.join(keys[:3])}."
 
 
 def counted_line(count: int, text: str, width: int) -> Iterator[str]:

@@ -35,7 +35,10 @@ def kind_of(kind: str, count: int) -> str:
 
 def change_in_words(move: Move) -> str:
     """Describe a level change, with the levels before and after."""
-    return f"{kind_of(move.kind, move.deployments)}: {level_words(move.before)} -> {level_words(move.after)}"
+    verb = kind_of(move.kind, move.deployments)
+    if move.before != move.after:
+        return f"{verb}: {level_words(move.before)} to {level_words(move.after)}"
+    return f"{verb} at best (still undecided)" if move.kind in ("falls", "rises") else verb
 
 
 def how_to_get(field: str) -> str:
@@ -45,6 +48,9 @@ def how_to_get(field: str) -> str:
 
 OWED_TO = ("evidence", "policy", "calendar")
 """The possible causes of a change, in the order of `Shares`."""
+
+
+CAUSE_LABELS = {"evidence": "inventory", "policy": "policy", "calendar": "date"}
 
 
 def owed(shares: Shares) -> tuple[tuple[str, str], ...]:
