@@ -1,7 +1,8 @@
 - id: supportable
-  name: supported by the vendors
-  description: Judges each changed deployment file by its vendors' published support policies.
-  entry: supportable check --each
+  name: check vendor support
+  description: Checks each changed deployment file against its vendors' support policies. Skips Kubernetes manifests of the same name.
+  entry: supportable check --each --skip-unrelated
   args: [--require, limited, --accept-assumptions]
   language: python
   files: (^|/)(deployment|[^/]*\.deployment)\.(ya?ml|json)$
+  require_serial: true

@@ -1,28 +1,35 @@
 name: supportable
-description: Judges cluster deployments in a repository by their vendors' published support policies, and shows what fails in code scanning.
+description: Checks the cluster deployments in a repository against their vendors' support policies, and reports problems in code scanning.
 inputs:
   paths:
-    description: One deployment a line, as files or folders of evidence.
+    description: One deployment per line, as a file or a folder of evidence, or a pattern such as clusters/**/deployment.yaml.
     required: true
   require:
-    description: The lowest level that passes, one of full, limited and unsupported.
+    description: The lowest support level that passes, one of full, limited and unsupported.
     default: limited
   arguments:
-    description: More arguments of `supportable check`, separated by blanks.
+    description: More arguments for `supportable check`, separated by spaces.
     default: --accept-assumptions
   sarif:
-    description: The folder for the results of code scanning.
+    description: The folder in which supportable.sarif is written.
     default: supportable-sarif
+  upload:
+    description: Whether to upload the results to code scanning. Set it to false if the repository does not have code scanning.
+    default: "true"
+  category:
+    description: The category of the analysis in code scanning. Needed only if one job uses this action more than once.
+    default: ""
 runs:
   using: composite
   steps:
-    - uses: actions/setup-python@v5
+    - uses: actions/setup-python@v7
       with:
         python-version: "3.13"
     - name: Install supportable
       shell: bash
       run: python -m pip install --quiet "$GITHUB_ACTION_PATH"
-    - name: Judge each deployment
+    - name: Check the deployments
+      id: check
       shell: bash
       env:
         PATHS: ${{ inputs.paths }}
@@ -30,17 +37,20 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
         SARIF: ${{ inputs.sarif }}
       run: |
-        mkdir -p "$SARIF"
-        worst=0 number=0
-        while IFS= read -r path; do
-          [ -n "$path" ] || continue
-          number=$((number + 1))
-          # shellcheck disable=SC2086 # several arguments stand in one text
-          supportable check "$path" --require "$REQUIRE" $ARGUMENTS -o "sarif:$SARIF/$number.sarif" || { code=$?; [ "$worst" -ne 0 ] || worst=$code; }
+        paths=() code=0 log="$SARIF/supportable.sarif"
+        while IFS=$' \t\r' read -r path; do
+          [ -z "$path" ] || paths+=("$path")
         done <<< "$PATHS"
-        exit "$worst"
-    - name: Show the results in code scanning
-      if: always()
-      uses: github/codeql-action/upload-sarif@v3
+        mkdir -p "$SARIF"
+        rm -f "$log"
+        set -f
+        # shellcheck disable=SC2086 # ARGUMENTS holds several words
+        supportable check --each --require "$REQUIRE" $ARGUMENTS -o "sarif:$log" -- "${paths[@]}" || code=$?
+        [ ! -f "$log" ] || echo "log=$log" >> "$GITHUB_OUTPUT"
+        exit "$code"
+    - name: Upload the results to code scanning
+      if: ${{ !cancelled() && inputs.upload == 'true' && steps.check.outputs.log != '' }}
+      uses: github/codeql-action/upload-sarif@v4
       with:
-        sarif_file: ${{ inputs.sarif }}
+        sarif_file: ${{ steps.check.outputs.log }}
+        category: ${{ inputs.category }}

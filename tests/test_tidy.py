@@ -97,7 +97,7 @@ OUTER = {
     "evidence/names": "table",
     "evidence/readers": "__init__ names",
     "facts": "vocabulary",
-    "files": "archive cache postgresql postgresql_pool processes save",
+    "files": "archive cache installation postgresql postgresql_pool processes save",
     "fleet": "judging on_spark over_time plan",
     "language": "words",
     "pages": "html",

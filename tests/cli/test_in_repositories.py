@@ -1,33 +1,53 @@
-"""What a repository uses: the GitHub Action, the pre-commit hook, and machine formats that are UTF-8 wherever they go."""
+"""The GitHub Action and the pre-commit hook in a large repository, and the encoding of formats for programs."""
 
 from __future__ import annotations
 
+import gzip
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
+from urllib.parse import unquote
 
 import pytest
 import yaml
 
-from supportable.cli import main
+from prerequisites import program
+from supportable import Advisor, read_evidence
+from supportable.report import sarif
 
 ROOT = Path(__file__).parents[2]
 COMMAND = Path(sys.executable).parent / "supportable"
-GOOD = "deployment: good\nworkload: SQL Server 2022 on Windows Server 2022\ncluster: WSFC\nnodes: [a, b]\n"
-BAD = (
-    GOOD.replace("good", "bad").replace("SQL Server 2022", "Exchange 2016").replace("[a, b]", "[{name: a, domain_role: domain-controller}]")
-)
+DAY = "2026-12-18"
+DAYS = f"--as-of {DAY} --known {DAY}"
+GOOD = re.sub(r"deployment: .*\n", "", (ROOT / "examples/file-server/mended.yaml").read_text())
+BAD = (ROOT / "examples/file-server/today.yaml").read_text()
+DEPLOYMENTS = {f"clusters/site {number % 5}/db{number // 5}/deployment.yaml": BAD if number % 3 == 0 else GOOD for number in range(50)}
+"""All files have one name, five folders share each name, and the unsupported ones have the same `deployment:`."""
+MANIFEST = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 2\n"
+UNRELATED = {
+    "clusters/web/deployment.yaml": MANIFEST,
+    "clusters/shop/deployment.yaml": f"---\n{MANIFEST}---\napiVersion: v1\nkind: Service\n",
+    "clusters/kind/deployment.yaml": "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: worker\n",
+    "clusters/patch/deployment.yaml": "- op: replace\n  path: /spec/replicas\n  value: 3\n",
+    "clusters/chart/templates/deployment.yaml": "{{- if .Values.on }}\n"
+    + MANIFEST.replace("web", '{{ include "name" . }}')
+    + "{{- end }}\n",
+    "clusters/library/templates/deployment.yaml": '{{- include "common.deployment" . }}\n',
+    "clusters/api/deployment.json": json.dumps(yaml.safe_load(MANIFEST), indent=2),
+}
+BROKEN = {"clusters/broken/deployment.yaml": "deployment: broken\ncluster: {servce: mscs}\n"}
 
 
 @pytest.fixture
 def repository(tmp_path, monkeypatch):
-    """A repository with two deployments, in which the command runs."""
+    """The current folder is a repository with fifty deployments, a broken one, and files of other tools."""
     (tmp_path / ".git").mkdir()
-    for name, text in (("good", GOOD), ("bad", BAD)):
-        (tmp_path / "clusters" / name).mkdir(parents=True)
-        (tmp_path / "clusters" / name / "deployment.yaml").write_text(text)
+    for name, text in (DEPLOYMENTS | UNRELATED | BROKEN).items():
+        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).write_text(text)
     monkeypatch.chdir(tmp_path)
     return tmp_path
 
@@ -37,37 +57,88 @@ def run(command: list[str], **more: str) -> subprocess.CompletedProcess[bytes]:
     return subprocess.run(command, capture_output=True, env=environment, check=False)
 
 
-def test_the_action_writes_one_log_a_deployment_with_paths_of_the_repository(repository):
-    """The script of the action runs as GitHub would run it; each log has a category of its own, and files as the repository has them."""
+def run_action(**given: str) -> tuple[subprocess.CompletedProcess[bytes], Path | None]:
+    """Run the Action's script as GitHub does; return the process and the file that it passes to the upload."""
     action = yaml.safe_load((ROOT / "action.yml").read_text())
-    (step,) = [one for one in action["runs"]["steps"] if one["name" if "name" in one else "uses"] == "Judge each deployment"]
-    inputs = {name: one.get("default", "") for name, one in action["inputs"].items()} | {
-        "paths": "clusters/good\nclusters/bad/deployment.yaml\n"
-    }
-    given = {name: inputs[text.removeprefix("${{ inputs.").removesuffix(" }}")] for name, text in step["env"].items()}
-    done = run(["bash", "-e", "-o", "pipefail", "-c", step["run"]], **given)
-    logs = [json.loads(one.read_text())["runs"][0] for one in sorted((repository / inputs["sarif"]).iterdir())]
-
-    assert done.returncode == 10, done.stderr.decode()
-    assert [one["automationDetails"]["id"] for one in logs] == ["supportable/good/", "supportable/bad/"]
-    failed = [one for one in logs[1]["results"] if one["kind"] == "fail"]
-    assert failed
-    assert {place["physicalLocation"]["artifactLocation"]["uri"] for one in failed for place in one["locations"]} == {
-        "clusters/bad/deployment.yaml"
-    }
+    (step,) = [step for step in action["runs"]["steps"] if step.get("id") == "check"]
+    inputs = {name: declared.get("default", "") for name, declared in action["inputs"].items()} | given
+    variables = {name: inputs[text.removeprefix("${{ inputs.").removesuffix(" }}")] for name, text in step["env"].items()}
+    Path("outputs").write_text("")
+    done = run([program("bash"), "-e", "-o", "pipefail", "-c", step["run"]], GITHUB_OUTPUT="outputs", **variables)
+    log = Path("outputs").read_text().strip().removeprefix("log=")
+    return done, Path(log) if log else None
 
 
-def test_the_hook_judges_each_changed_file_by_itself(repository):
-    """pre-commit names all changed files in one call: two deployments are not one, and a mistake in one does not hide the others."""
+def location(result: dict) -> tuple[str, int]:
+    physical = result["locations"][0]["physicalLocation"]
+    return unquote(physical["artifactLocation"]["uri"]), physical["region"]["startLine"]
+
+
+def test_the_action_uploads_one_run_with_the_problems_of_every_deployment(repository):
+    """Alerts are the findings of each answer, at paths of the repository. A broken file is an alert, and does not lose the others."""
+    bad = [name for name, text in DEPLOYMENTS.items() if text == BAD]
+    done, log = run_action(paths=f"clusters/**/deployment.*\r\n\n  ./{bad[0]}\n", arguments=f"--accept-assumptions {DAYS}")
+    (upload,) = json.loads(log.read_text())["runs"]
+    findings = Advisor().check(read_evidence(bad[:1]), as_of=DAY, known=DAY).answer.findings
+    expected = [(name, finding.clause) for name in bad for finding in findings] + [(*BROKEN, "supportable.no-answer")]
+    results, rules = upload["results"], upload["tool"]["driver"]["rules"]
+
+    assert done.returncode == 1 and b"1 could not be checked, 17 failed, 33 passed" in done.stderr, done.stderr.decode()
+    assert findings and sorted((location(result)[0], result["ruleId"]) for result in results) == sorted(expected)
+    assert (*BROKEN, 2) in map(location, results)
+    assert len({str(result.get("partialFingerprints")) for result in results}) == len(results)
+    assert all(rules[result["ruleIndex"]]["id"] == result["ruleId"] for result in results)
+    assert len({rule["id"] for rule in rules}) == len(rules) and all(
+        len(rule.get("properties", {}).get("tags", ())) <= 10 for rule in rules
+    )
+    assert upload["invocations"][0]["executionSuccessful"] and "automationDetails" not in upload
+    assert sorted(entry["path"] for entry in upload["properties"]["deployments"]) == sorted(DEPLOYMENTS | BROKEN)
+
+
+def test_the_action_fails_without_an_upload_if_a_pattern_finds_no_deployment(repository):
+    """A typing mistake in `paths` neither passes nor closes the existing alerts."""
+    done, log = run_action(paths="clusters/web/*.yaml")
+
+    assert (done.returncode, log) == (2, None) and b"no deployment matches" in done.stderr
+
+
+def test_an_upload_stays_within_the_limits_of_code_scanning(repository, command):
+    """However many problems there are, the most severe 5,000 are kept, in less than 10 MB."""
+    printed = command("check", next(iter(DEPLOYMENTS)), *DAYS.split(), "--format", "sarif").stdout
+    (single,) = json.loads(printed)["runs"]
+    note = {**single["results"][0], "level": "note"}
+    text = sarif.render_together([{**single, "results": [note] * 25_001}, single])
+    (upload,) = json.loads(text)["runs"]
+
+    assert len(upload["results"]) == 5000 and upload["results"][0]["level"] == "error"
+    assert "most severe of" in upload["invocations"][0]["toolExecutionNotifications"][0]["message"]["text"]
+    assert len(gzip.compress(text.encode(), 1)) < 10_000_000
+
+
+def test_separate_logs_of_equally_named_deployments_have_different_categories(repository, command):
+    """The category is the path in the repository, from whichever folder the command runs."""
+    logs = [
+        command("check", "deployment.yaml", *DAYS.split(), "--format", "sarif", cwd=repository / f"clusters/site {site}/db0").stdout
+        for site in (1, 2)
+    ]
+
+    assert [json.loads(log)["runs"][0]["automationDetails"]["id"] for log in logs] == [
+        f"supportable/clusters/site {site}/db0/deployment.yaml/" for site in (1, 2)
+    ]
+
+
+def test_the_hook_checks_deployments_and_skips_the_files_of_other_tools(repository, command):
+    """pre-commit passes all changed files in one call. Each line names its path, and only a deployment can block the commit."""
     (hook,) = yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_text())
-    broken = repository / "clusters" / "deployment.yaml"
-    broken.write_text("cluster: {servce: mscs}\n")
-    files = [str(one.relative_to(repository)) for one in sorted(repository.glob("clusters/*/deployment.yaml"))]
-    done = run([*hook["entry"].split(), *hook["args"], *files])
+    words = [*hook["entry"].split()[1:], *hook["args"], *DAYS.split()]
+    assert all(re.search(hook["files"], name) for name in DEPLOYMENTS | UNRELATED)
+    done = command(*words, *UNRELATED, *DEPLOYMENTS)
+    _, good, *_ = DEPLOYMENTS
 
-    assert done.returncode == 10, done.stderr.decode()
-    assert [line.partition(":")[0] for line in done.stdout.decode().splitlines()] == ["bad", "good"]
-    assert run([*hook["entry"].split(), *hook["args"], str(broken), files[0]]).returncode == 1
+    assert done.returncode == 10, done.stderr
+    assert [line.partition(": ")[0] for line in done.stdout.splitlines()] == list(DEPLOYMENTS)
+    assert done.stderr.count("skipped, not a deployment file") == len(UNRELATED)
+    assert [command(*words, *files).returncode for files in (UNRELATED, [*UNRELATED, good], [*BROKEN, good])] == [0, 0, 1]
 
 
 def test_formats_for_programs_are_utf_8_whatever_the_terminal_has(tmp_path):
@@ -87,7 +158,10 @@ def test_formats_for_programs_are_utf_8_whatever_the_terminal_has(tmp_path):
     assert "Köln ??".encode("cp1252") in run(command, PYTHONIOENCODING="cp1252").stdout
 
 
-def test_each_writes_lines_only(repository, capsys):
-    """Several deployments are no single report."""
-    assert main(["check", "--each", "clusters/good", "--format", "json"]) == 2
-    assert "once for each deployment" in capsys.readouterr().err
+def test_other_formats_need_a_single_deployment(repository, command):
+    """Only text and SARIF can hold several deployments."""
+    first, second, *_ = DEPLOYMENTS
+    refused = command("check", "--each", first, second, "--format", "json")
+
+    assert refused.returncode == 2 and "once for each deployment" in refused.stderr
+    assert json.loads(command("check", "--each", first, "--format", "json").stdout)["answer"]["status"] == "not-supported"

@@ -13,11 +13,9 @@ import sys
 from collections.abc import Mapping, Sequence
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING, NoReturn
+from typing import NoReturn
 
-from supportable.cli import named
 from supportable.cli.question import packs_of, question_arguments, question_of, vocabulary_argument
-from supportable.cli.settings import settings
 from supportable.cli.terminal import (
     FAILED,
     MET,
@@ -27,22 +25,14 @@ from supportable.cli.terminal import (
     WRONG_USE,
     Command,
     choose,
-    colour,
     no_arguments,
     one_of,
-    output,
     print_report,
-    remark,
     width,
 )
 from supportable.errors import SupportableError, UsageError, reason_of
 
-if TYPE_CHECKING:
-    from supportable.verdict.judge import Judgement
-
-_BY_SUFFIX = {".txt": "text", ".json": "json", ".md": "markdown", ".html": "html", ".sarif": "sarif", ".xml": "junit"}
 FORMATS = ("text", "json", "markdown", "html", "sarif", "junit")
-_LEVELS = ("full", "limited", "unsupported")
 
 
 def run() -> NoReturn:
@@ -151,7 +141,7 @@ def top_commands() -> dict[str, Command]:
         "ask": _in_module("ask", "answer a question in your own words"),
         "search": _in_module("search", "find the rules closest to any words"),
         "init": _in_module("init", "write a deployment file to start from"),
-        "check": Command("judge evidence by the policies that apply", _check_arguments, _check),
+        "check": _in_module("check", "check a deployment against its vendors' support policies"),
         "timeline": _in_module("timeline", "tell the level of one deployment over time, and what changes it"),
         "plan": _in_module("plan", "find the cheapest changes after which a deployment is supported"),
         "explain": Command(
@@ -187,110 +177,6 @@ def _in_module(name: str, about: str, *, machine: bool = False) -> Command:
 
 def _group(_options: argparse.Namespace) -> int:
     raise AssertionError("a group of commands is dispatched before this one")
-
-
-def _check_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument(
-        "paths", metavar="PATH", nargs="+", help="a deployment file, evidence file, directory, zip or tar; several are one deployment"
-    )
-    question_arguments(parser)
-    parser.add_argument(
-        "--require",
-        metavar="LEVEL",
-        default="full",
-        help="exit with 0 only at this level or above: full, limited, unsupported (default: full)",
-    )
-    parser.add_argument("--format", metavar="FORMAT", default="text", help=f"what to print: {', '.join(FORMATS)} (default: text)")
-    parser.add_argument(
-        "-o",
-        "--output",
-        action="append",
-        default=[],
-        metavar="FILE",
-        help="also write FILE, its format by its ending, or FORMAT:FILE (repeatable)",
-    )
-    parser.add_argument(
-        "--issuer",
-        type=named.issuer,
-        action="append",
-        default=[],
-        metavar="NAME",
-        help="ask only this issuer, such as microsoft (repeatable)",
-    )
-    parser.add_argument(
-        "--full",
-        action=argparse.BooleanOptionalAction,
-        default=settings().full,
-        help="print all that the documents say, clause by clause, not only the answer",
-    )
-    parser.add_argument("--quiet", action="store_true", help="print one line")
-    parser.add_argument(
-        "--report-wrong",
-        metavar="FILE",
-        help="where the answer is wrong: write the facts and the answer without names, to send to the project",
-    )
-    parser.add_argument("--each", action="store_true", help="judge each PATH as a deployment of its own, and print one line for each")
-    parser.add_argument("--accept-assumptions", action="store_true", help="exit with 0 also where the answer rests on assumptions")
-    parser.add_argument("--exit-zero", action="store_true", help="exit with 0 whatever the answer")
-
-
-def _check(options: argparse.Namespace) -> int:
-    from supportable import checking
-    from supportable.files.save import save_text
-
-    question = question_of(options)
-    one_of(options.require, _LEVELS, "level")
-    one_of(options.format, FORMATS, "format")
-    outputs = [output(one, _BY_SUFFIX) for one in options.output]
-    if options.each:
-        return _check_each(options, outputs)
-    judgement = checking.judge_evidence(options.paths, question, issuers=options.issuer)
-    if options.report_wrong:
-        from supportable.cli.wrong_answer import wrong_answer
-
-        save_text(Path(options.report_wrong), wrong_answer(judgement))
-        remark(f"{options.report_wrong}: facts and answer without names. Read it, write into it what is wrong, and send it to the project.")
-    standing = checking.stands(judgement, options.require, accept_assumptions=options.accept_assumptions)
-    for form, path in outputs:
-        save_text(path, _for_ci(judgement, form, options, standing) or checking.render(judgement, form, full=options.full))
-    if options.quiet:
-        print_report(checking.one_line(judgement))
-    else:
-        report = _for_ci(judgement, options.format, options, standing)
-        print_report(report or checking.render(judgement, options.format, width=width(), colour=colour(), full=options.full))
-        asked = judgement.answer is not None and judgement.answer.questions
-        if asked and sys.stdout.isatty() and options.format == "text" and [reader for _, reader in judgement.read] == ["deployment-file"]:
-            print_report(f"\n  To be asked one by one: supportable ask --keep {options.paths[0]}\n")
-    return MET if options.exit_zero else exit_code(standing)
-
-
-def _for_ci(judgement: Judgement, form: str, options: argparse.Namespace, standing: str) -> str:
-    """Return a report that agrees with the exit code; nothing for the formats that do not depend on it."""
-    if form == "junit":
-        from supportable.report import junit
-
-        return junit.render(judgement, options.full, standing)
-    if form == "sarif":
-        from supportable.cli.places import places_in_repository
-        from supportable.report import sarif
-
-        places = places_in_repository(options.paths, [file for file, _ in judgement.read] + [one.file for one in judgement.unread])
-        return sarif.render(judgement, options.full, places, standing)
-    return ""
-
-
-def _check_each(options: argparse.Namespace, outputs: Sequence[object]) -> int:
-    """Judge one deployment after the other, as hooks give changed files; return the code of the worst."""
-    if outputs or options.report_wrong or options.format != "text":
-        raise UsageError("`--each` prints one line a deployment and writes no files", None, "run `check` once for each deployment")
-    codes = []
-    for path in options.paths:
-        try:
-            codes.append(_check(argparse.Namespace(**{**vars(options), "paths": [path], "each": False, "quiet": True})))
-        except SupportableError as error:
-            _complain(error, f"{path}: no verdict was made")
-            codes.append(FAILED)
-    return next((code for code in (FAILED, NOT_MET, UNDECIDED, NOTHING) if code in codes), MET)
 
 
 def exit_code(standing: str) -> int:

@@ -1,29 +1,28 @@
-"""A judgement -> SARIF 2.1.0, as code scanning of GitHub takes it: one run, one result for each alert of the answer.
+"""SARIF 2.1.0 for GitHub code scanning: one result for each alert of the answer.
 
-Where only some documents were asked, the results are the clauses that failed or are open; with `full`, all clauses.
-In: a judgement, and where its files lie in the repository. Out: JSON text.
+With only some documents selected, the results are the failed and undecided rules; with `full`, all rules.
 
-Code scanning refuses a whole upload for one result without a
-file, shows results of every kind as alerts, and knows no suppressions (github/codeql-action issues 1738 and 2459); so each result has a
-place, and what holds, does not apply or is waived is there only with `full`. Only a failed clause has kind `fail` and a level; SARIF
-demands the level `none` for all others, and doubled braces in messages.
+Code scanning rejects a whole upload if one result has no file, shows results of every kind as alerts, and ignores suppressions
+(github/codeql-action issues 1738 and 2459). So every result has a location, and passed, inapplicable and waived rules appear only with
+`full`. SARIF requires the level `none` for every kind but `fail`, and doubled braces in messages.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from hashlib import sha256
 from importlib.metadata import PackageNotFoundError, version
 from typing import Any
 from urllib.parse import quote
 
+from supportable.errors import SupportableError
 from supportable.evidence.words import collect, shown
 from supportable.facts.fact import Source
 from supportable.pages.json_text import indented
 from supportable.pages.words import printable
 from supportable.policy.clauses import Clause, Level, Pack
 from supportable.policy.evaluate import Read
-from supportable.report.alerts import NO_FACT, OWN_RULES, Alert, alerts_of, is_answered, of_involved, unaccepted
+from supportable.report.alerts import NO_ANSWER, NO_FACT, OWN_RULES, Alert, alerts_of, is_answered, of_involved, unaccepted
 from supportable.report.content import advice_state, subject_of
 from supportable.verdict.judge import Finding, Judgement, Verdict
 from supportable.verdict.waivers import WaiverStatus
@@ -34,49 +33,100 @@ _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sa
 _BASE = "%SRCROOT%"
 """What GitHub calls the root of a repository (docs.github.com, SARIF support for code scanning)."""
 
+RESULTS_MAX, LOCATIONS_MAX = 5000, 100
+"""Code scanning shows no more than these, and rejects a run with 25,000 results or a result with 1,000 locations (docs.github.com,
+"SARIF results exceed one or more limits")."""
+
+_SEVERITY = ("error", "warning", "note", "none")
 _LEVELS = {Level.UNSUPPORTED: "error", Level.LIMITED: "warning", Level.FULL: "note"}
 _NOTIFICATIONS = (
-    ("unread-file", "A file gave no facts."),
-    ("clause-error", "A clause could not be evaluated."),
-    ("not-judged", "Something was left out of the judgement."),
-    ("assumptions", "The answer rests on assumptions that were not accepted."),
+    ("unread-file", "A file contained no facts."),
+    ("clause-error", "A rule could not be evaluated."),
+    ("not-judged", "Something was not checked."),
+    ("assumptions", "The answer depends on assumptions that were not accepted."),
 )
 
 
-def render(judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, standing: str = "") -> str:
-    """Return the SARIF log; `places` has the path in the repository of each file of evidence, `full` asks for every result.
+def render(judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, standing: str = "", path: str = "") -> str:
+    """Return the SARIF log of one deployment; the arguments are those of `run_of`."""
+    return _log(run_of(judgement, full, places or {}, standing, path))
 
-    `standing` is what the exit code says (`checking.stands`).
+
+def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], standing: str, path: str) -> dict[str, Any]:
+    """Return the run of one deployment.
+
+    `places` maps evidence files to their paths in the repository, and `standing` is the status behind the exit code. `path` is the
+    deployment's own path there, if any: it identifies the deployment, because names need not be unique.
     """
-    where, answer = _Places(judgement, places or {}), judgement.answer
+    where, answer = _Locations(judgement, places, path), judgement.answer
     answered = is_answered(judgement) and not full
     rules, results = _of_answer(judgement, where) if answered else _of_clauses(judgement, where, full=full)
     notifications = list(_notifications(of_involved(judgement) if answered else judgement, where, standing))
     headline = answer.headline if answer is not None else NO_FACT if judgement.empty else ""
-    run = {
+    summary = answer and {"status": answer.status, "headline": headline, "details": answer.details, "conditions": answer.conditions}
+    category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
+    return {
         "properties": {
-            "answer": answer and {"status": answer.status, "headline": answer.headline, "conditions": answer.conditions},
+            "answer": summary,
             "deployment": judgement.deployment.name,
+            "path": path or None,
             "asOf": judgement.as_of,
             "known": judgement.known,
             "verdicts": [_summary(verdict) for verdict in judgement.verdicts],
         },
+        # Code scanning treats runs of one category as versions of one analysis, so each deployment needs its own.
+        "automationDetails": {"id": f"supportable/{printable(category)}/", **({"description": _message(headline)} if headline else {})},
+        **_run(rules, results, notifications, successful=all(entry["level"] != "error" for entry in notifications)),
+    }
+
+
+def failed_run(path: str, error: SupportableError) -> dict[str, Any]:
+    """Return the run of a deployment that could not be checked: one alert, at the first mistake if that is in the file itself."""
+    line = error.place.line if error.place is not None and error.place.file == path.rpartition("/")[2] else None
+    result = {
+        "ruleId": NO_ANSWER,
+        "kind": "fail",
+        "level": "error",
+        "message": _message(f"Could not be checked: {'; '.join(str(error).splitlines())}"),
+        "locations": [{"physicalLocation": {"artifactLocation": _artifact(path), "region": {"startLine": line or 1}}}],
+    }
+    return {"properties": {"answer": None, "path": path}, **_run([_rule_of(Alert(NO_ANSWER, ""))], [result], [], successful=False)}
+
+
+def render_together(runs: Sequence[Mapping[str, Any]]) -> str:
+    """Return a log that merges the runs of many deployments into one, because code scanning accepts at most 20 runs per upload.
+
+    The run has no category, so the uploader sets it. It is always marked successful: code scanning discards the results of any other.
+    """
+    rules = {rule["id"]: rule for run in runs for rule in run["tool"]["driver"]["rules"]}
+    results = sorted((result for run in runs for result in run["results"]), key=lambda result: _SEVERITY.index(result["level"]))
+    notifications = [entry for run in runs for entry in run["invocations"][0]["toolExecutionNotifications"]]
+    if len(results) > RESULTS_MAX:
+        text = f"Only the {RESULTS_MAX} most severe of {len(results)} results are included."
+        notifications.insert(0, _notification("not-judged", "warning", text))
+    positions = {rule: position for position, rule in enumerate(rules)}
+    results = [{**result, "ruleIndex": positions[result["ruleId"]]} for result in results[:RESULTS_MAX]]
+    deployments = [{key: value for key, value in run["properties"].items() if key != "verdicts"} for run in runs]
+    merged = _run(list(rules.values()), results, notifications[:RESULTS_MAX], successful=True)
+    return _log({"properties": {"deployments": deployments}, **merged})
+
+
+def _run(
+    rules: list[dict[str, Any]], results: list[dict[str, Any]], notifications: list[dict[str, Any]], *, successful: bool
+) -> dict[str, Any]:
+    return {
         "tool": {"driver": _driver(rules)},
-        "automationDetails": {
-            # Code scanning takes runs of one category for versions of one analysis, so that each deployment has its own.
-            "id": f"supportable/{printable(judgement.deployment.name).replace('/', '-')}/",
-            **({"description": _message(headline)} if headline else {}),
-        },
         "originalUriBaseIds": {_BASE: {"description": _message("The root of the repository, or the folder in which the command ran.")}},
-        "invocations": [
-            {"executionSuccessful": all(one["level"] != "error" for one in notifications), "toolExecutionNotifications": notifications}
-        ],
+        "invocations": [{"executionSuccessful": successful, "toolExecutionNotifications": notifications}],
         "results": results,
     }
+
+
+def _log(run: Mapping[str, Any]) -> str:
     return indented({"$schema": _SCHEMA, "version": "2.1.0", "runs": [run]})
 
 
-def _of_clauses(judgement: Judgement, where: _Places, *, full: bool) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
+def _of_clauses(judgement: Judgement, where: _Locations, *, full: bool) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
     """Return the rules and results of the strict verdicts."""
     every = [(verdict, finding) for verdict in judgement.verdicts for finding in verdict.findings if finding.clause.kind in JUDGED]
     waived = {one.waiver.clause for one in judgement.waivers if one.counts}
@@ -85,7 +135,7 @@ def _of_clauses(judgement: Judgement, where: _Places, *, full: bool) -> tuple[li
     return [_rule(finding.clause, finding.pack) for _, finding in findings], results
 
 
-def _of_answer(judgement: Judgement, where: _Places) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
+def _of_answer(judgement: Judgement, where: _Locations) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
     """Return the rules and results of the answer."""
     alerts = alerts_of(judgement)
     rules = {alert.rule: _rule_of(alert) for alert in alerts}
@@ -98,41 +148,44 @@ def _of_answer(judgement: Judgement, where: _Places) -> tuple[list[dict[str, Any
             "kind": "fail" if alert.level else "open",
             "level": _LEVELS[Level[alert.level.upper()]] if alert.level else "none",
             "message": _message(" ".join((alert.text, *alert.details))),
-            "partialFingerprints": _fingerprints(
-                judgement, (finding.pack.issuer, finding.pack.id) if finding else (alert.about,), alert.rule
-            ),
+            "partialFingerprints": _fingerprints(where, (finding.pack.issuer, finding.pack.id) if finding else (alert.about,), alert.rule),
             "properties": {"issuer": alert.problem.issuer, "outcome": "false"} if alert.problem else {"issuer": "", "outcome": "unknown"},
         }
-        results.append(result | _placed(_reads(finding) if finding else (), where))
+        results.append(result | _located(_reads(finding) if finding else (), where))
     return list(rules.values()), results
 
 
 def _rule_of(alert: Alert) -> dict[str, Any]:
     if alert.finding is not None:
-        # Code scanning takes the short description for the title of the alert.
+        # Code scanning uses the short description as the title of the alert.
         clause = alert.finding.clause
         return _rule(clause, alert.finding.pack) | {"shortDescription": _message(f"Not met: {clause.says}")}
     text = _message(OWN_RULES.get(alert.rule, alert.text))
     return {"id": alert.rule, "shortDescription": text, "fullDescription": text, "help": text, "defaultConfiguration": {"level": "note"}}
 
 
-class _Places:
-    """Where files of evidence lie, and the file that stands for a fact that none holds: what a person wrote, or the first of all."""
+class _Locations:
+    """The paths of a deployment's files. A fact without a source is reported at `first`: the deployment file, else the first file."""
 
-    def __init__(self, judgement: Judgement, places: Mapping[str, str]) -> None:
+    def __init__(self, judgement: Judgement, places: Mapping[str, str], path: str) -> None:
         self._places = places
+        self.identity = path or judgement.deployment.name
         written = [file for file, reader in judgement.read if reader == "deployment-file"]
-        files = [*written, *(file for file, _ in judgement.read), *(one.file for one in judgement.unread)]
-        self.first = files[0] if files else None
+        files = [*written, *(file for file, _ in judgement.read), *(unread.file for unread in judgement.unread)]
+        self.first = files[0] if files else path or None
 
     def artifact(self, file: str) -> dict[str, Any]:
-        """Return a file as a URI reference below the root; a colon must not look like a scheme."""
-        path = self._places.get(file, file).replace("\\", "/").lstrip("/")
-        return {"uri": quote(path.encode("utf-8", "surrogatepass"), safe="/"), "uriBaseId": _BASE}
+        """Return the location of an evidence file."""
+        return _artifact(self._places.get(file, file))
 
     def physical(self, source: Source) -> dict[str, Any]:
-        """Return a line of a file; the first where nobody knows it, for a viewer shows only what has one."""
+        """Return the location of a line; line 1 if it is unknown, because viewers show only results that have one."""
         return {"artifactLocation": self.artifact(source.file), "region": {"startLine": max(1, source.line or 1)}}
+
+
+def _artifact(path: str) -> dict[str, Any]:
+    """Return a path as a URI reference below the root; a colon must not look like a scheme."""
+    return {"uri": quote(path.replace("\\", "/").lstrip("/").encode("utf-8", "surrogatepass"), safe="/"), "uriBaseId": _BASE}
 
 
 def _driver(rules: list[dict[str, Any]]) -> dict[str, Any]:
@@ -180,43 +233,43 @@ def _kind(finding: Finding) -> str:
     return {"false": "fail", "true": "pass", "unknown": "open", "not-applicable": "notApplicable"}[finding.outcome]
 
 
-def _result(judgement: Judgement, verdict: Verdict, finding: Finding, index: int, where: _Places) -> dict[str, Any]:
+def _result(judgement: Judgement, verdict: Verdict, finding: Finding, index: int, where: _Locations) -> dict[str, Any]:
     kind = _kind(finding)
     result: dict[str, Any] = {
         "ruleId": finding.clause.id,
         "ruleIndex": index,
         "kind": kind,
         "level": _level(finding.clause, finding.pack) if kind == "fail" else "none",
-        "message": _message(_told(finding)),
-        "partialFingerprints": _fingerprints(judgement, (verdict.issuer, finding.pack.id), finding.clause.id),
+        "message": _message(_describe(finding)),
+        "partialFingerprints": _fingerprints(where, (verdict.issuer, finding.pack.id), finding.clause.id),
         "properties": {"issuer": verdict.issuer, "outcome": finding.outcome},
     }
     if judgement.waivers:
         # SARIF 3.27.23: where one result says whether it is suppressed, all do.
         result["suppressions"] = [_suppression(one) for one in judgement.waivers if one.counts and one.waiver.clause == finding.clause.id]
-    return result | _placed(_reads(finding), where)
+    return result | _located(_reads(finding), where)
 
 
-def _fingerprints(judgement: Judgement, within: tuple[str, ...], rule: str) -> dict[str, str]:
-    mark = "\0".join((judgement.deployment.name, *within, rule))
+def _fingerprints(where: _Locations, within: tuple[str, ...], rule: str) -> dict[str, str]:
+    mark = "\0".join((where.identity, *within, rule))
     return {"supportableClause/v1": sha256(mark.encode("utf-8", "surrogatepass")).hexdigest()}
 
 
-def _placed(reads: Iterable[Read], where: _Places) -> dict[str, Any]:
+def _located(reads: Iterable[Read], where: _Locations) -> dict[str, Any]:
     # SARIF: more than one location only when all must change at once; the others are related.
-    locations = [*_locations(reads, where)]
+    locations = [*_locations(reads, where)][:LOCATIONS_MAX]
     related = [{"id": number, **one} for number, one in enumerate(locations[1:], 1)]
     return {key: places for key, places in (("locations", locations[:1]), ("relatedLocations", related)) if places}
 
 
-def _suppression(standing: WaiverStatus) -> dict[str, Any]:
-    waiver = standing.waiver
-    told = f"{waiver.issuer}, {waiver.reference}, until {waiver.until}, approved by {waiver.approver}: {waiver.reason}"
-    return {"kind": "external", "status": "accepted", "justification": printable(told)}
+def _suppression(status: WaiverStatus) -> dict[str, Any]:
+    waiver = status.waiver
+    text = f"{waiver.issuer}, {waiver.reference}, until {waiver.until}, approved by {waiver.approver}: {waiver.reason}"
+    return {"kind": "external", "status": "accepted", "justification": printable(text)}
 
 
-def _told(finding: Finding) -> str:
-    """Return the message: its first sentence says what came out, because viewers may show no more."""
+def _describe(finding: Finding) -> str:
+    """Return the message. Its first sentence states the outcome, because viewers may show nothing else."""
     clause = finding.clause
     state = {"true": "met", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}[finding.outcome]
     if clause.kind == "recommendation" and finding.outcome in ("false", "unknown"):
@@ -224,9 +277,11 @@ def _told(finding: Finding) -> str:
     sentences = [f"{state[0].upper()}{state[1:]}: {subject_of(finding)}"]
     if clause.caps is not None and finding.outcome in ("false", "unknown") and not finding.harmless:
         tier = finding.pack.tier(clause.caps)
-        sentences.append(f"{'It leaves' if finding.outcome == 'false' else 'If it fails, it leaves'} {tier.level.word} ({tier.label}).")
+        sentences.append(
+            f"{'Support level:' if finding.outcome == 'false' else 'Support level if it fails:'} {tier.level.word} ({tier.label})."
+        )
     if finding.error:
-        sentences.append(f"The clause could not be evaluated: {finding.error}.")
+        sentences.append(f"The rule could not be evaluated: {finding.error}.")
     rows = rows_beside(finding) if clause.kind == "requirement" else ()
     sentences += [f"{row[0].upper()}{row[1:]}." for row in rows]
     facts = [f"{named(read)} = {shown(read.fact)}" for read in finding.facts]
@@ -239,7 +294,7 @@ def _told(finding: Finding) -> str:
 
 
 def _reads(finding: Finding) -> list[Read]:
-    """Return the facts of a finding, the telling ones first: what the clause requires, before what makes it apply."""
+    """Return the facts of a finding, most relevant first: those of the requirement, then those of its scope."""
     used = dict.fromkeys([*finding.missing, *finding.facts])
     if not finding.error and finding.outcome != "not-applicable":
         applies, requires = finding.evaluations()
@@ -247,8 +302,8 @@ def _reads(finding: Finding) -> list[Read]:
     return sorted(used, key=lambda read: not read.fact.sources)
 
 
-def _locations(reads: Iterable[Read], where: _Places) -> Iterator[dict[str, Any]]:
-    """Yield the places of facts, each file and line once; facts that no file holds are named beside the first file."""
+def _locations(reads: Iterable[Read], where: _Locations) -> Iterator[dict[str, Any]]:
+    """Yield the locations of facts, each file and line once. Facts without a source are listed at the first file."""
     seen: set[tuple[str, int | None]] = set()
     names: list[dict[str, str]] = []
     for read in reads:
@@ -264,7 +319,7 @@ def _locations(reads: Iterable[Read], where: _Places) -> Iterator[dict[str, Any]
         yield {**place, "logicalLocations": names} if names else place
 
 
-def _notifications(judgement: Judgement, where: _Places, standing: str) -> Iterator[dict[str, Any]]:
+def _notifications(judgement: Judgement, where: _Locations, standing: str) -> Iterator[dict[str, Any]]:
     if reason := unaccepted(judgement, standing):
         yield _notification("assumptions", "warning", reason)
     for unread in judgement.unread:
@@ -276,11 +331,11 @@ def _notifications(judgement: Judgement, where: _Places, standing: str) -> Itera
         if not one.counts:
             yield _notification("not-judged", "note", f"Waiver {one.waiver.reference} for {one.waiver.clause} does not count: {one.why}")
     for what, reason in not_judged(judgement):
-        yield _notification("not-judged", "note", f"Not judged: {what}: {reason}")
+        yield _notification("not-judged", "note", f"Not checked: {what}: {reason}")
     for verdict in judgement.verdicts:
         for finding in verdict.opened_findings:
             if finding.error:
-                text = f"The clause {finding.clause.id} could not be evaluated: {finding.error}"
+                text = f"The rule {finding.clause.id} could not be evaluated: {finding.error}"
                 yield _notification("clause-error", "error", text)
 
 
@@ -290,7 +345,7 @@ def _notification(name: str, level: str, text: str) -> dict[str, Any]:
 
 
 def _message(text: str) -> dict[str, str]:
-    """Return a plain-text message: placeholders and embedded links in it are what the text says, not markup."""
+    """Return a plain-text message: braces and brackets are escaped, so they are not read as placeholders or links."""
     plain = printable(text).replace("{", "{{").replace("}", "}}")
     return {"text": plain.replace("[", "\\[").replace("]", "\\]") if "](" in plain else plain}
 

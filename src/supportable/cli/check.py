@@ -1,0 +1,167 @@
+"""`supportable check`: check one deployment, or with `--each` many."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from supportable.cli import named
+from supportable.cli.commands import FORMATS, exit_code
+from supportable.cli.question import question_arguments, question_of
+from supportable.cli.settings import settings
+from supportable.cli.terminal import FAILED, MET, NOT_MET, NOTHING, UNDECIDED, colour, one_of, output, print_report, remark, width
+from supportable.errors import SupportableError, UsageError
+
+if TYPE_CHECKING:
+    from supportable.policy.question import Question
+    from supportable.verdict.judge import Judgement
+
+_BY_SUFFIX = {".txt": "text", ".json": "json", ".md": "markdown", ".html": "html", ".sarif": "sarif", ".xml": "junit"}
+_LEVELS = ("full", "limited", "unsupported")
+_OUTCOMES = {FAILED: "could not be checked", NOT_MET: "failed", UNDECIDED: "undecided", NOTHING: "with nothing to check", MET: "passed"}
+"""The exit codes of `--each`, worst first."""
+
+Outputs = Sequence[tuple[str, Path]]
+
+
+def arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments of the command."""
+    add = parser.add_argument
+    add("paths", metavar="PATH", nargs="+", help="a deployment file, evidence file, folder, zip or tar; all form one deployment")
+    question_arguments(parser)
+    add("--require", metavar="LEVEL", default="full", help="the lowest level that passes: full, limited, unsupported (default: full)")
+    add("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
+    add(
+        "-o",
+        "--output",
+        action="append",
+        default=[],
+        metavar="FILE",
+        help="also write FILE, in the format of its extension, or FORMAT:FILE (repeatable)",
+    )
+    add(
+        "--issuer",
+        type=named.issuer,
+        action="append",
+        default=[],
+        metavar="NAME",
+        help="apply only this vendor's rules, such as microsoft (repeatable)",
+    )
+    add("--full", action=argparse.BooleanOptionalAction, default=settings().full, help="show the result of every rule, not only the answer")
+    add("--quiet", action="store_true", help="print one line")
+    add("--report-wrong", metavar="FILE", help="write the facts and the answer without names, to report a wrong answer to the project")
+    add(
+        "--each",
+        action="store_true",
+        help="check each PATH as a separate deployment and print one line for each; PATH may be a pattern, such as '**/deployment.yaml'",
+    )
+    add("--skip-unrelated", action="store_true", help="with --each, skip files that describe no deployment, such as Kubernetes manifests")
+    add("--accept-assumptions", action="store_true", help="exit with 0 even if the answer depends on assumptions")
+    add("--exit-zero", action="store_true", help="exit with 0 whatever the answer")
+
+
+def run(options: argparse.Namespace) -> int:
+    """Print the answer, write the requested files, and return the exit code."""
+    question = question_of(options)
+    one_of(options.require, _LEVELS, "level")
+    one_of(options.format, FORMATS, "format")
+    outputs = [output(text, _BY_SUFFIX) for text in options.output]
+    if options.each:
+        return _check_each(options, question, outputs)
+    if options.skip_unrelated:
+        raise UsageError("`--skip-unrelated` needs `--each`")
+    return _check(options.paths, options, question, outputs)
+
+
+def _judge(paths: Sequence[str], options: argparse.Namespace, question: Question) -> tuple[Judgement, str]:
+    from supportable import checking
+
+    judgement = checking.judge_evidence(paths, question, issuers=options.issuer)
+    return judgement, checking.stands(judgement, options.require, accept_assumptions=options.accept_assumptions)
+
+
+def _check(paths: Sequence[str], options: argparse.Namespace, question: Question, outputs: Outputs) -> int:
+    from supportable import checking
+    from supportable.files.save import save_text
+
+    judgement, status = _judge(paths, options, question)
+    if options.report_wrong:
+        from supportable.cli.wrong_answer import wrong_answer
+
+        save_text(Path(options.report_wrong), wrong_answer(judgement))
+        remark(f"Wrote the facts and the answer, without names, to {options.report_wrong}. Review it, add what is wrong, and send it.")
+    for form, path in outputs:
+        save_text(path, _for_ci(judgement, status, form, paths, options.full) or checking.render(judgement, form, full=options.full))
+    if options.quiet:
+        print_report(checking.one_line(judgement))
+    else:
+        report = _for_ci(judgement, status, options.format, paths, options.full)
+        print_report(report or checking.render(judgement, options.format, width=width(), colour=colour(), full=options.full))
+        asked = judgement.answer is not None and judgement.answer.questions
+        if asked and sys.stdout.isatty() and options.format == "text" and [reader for _, reader in judgement.read] == ["deployment-file"]:
+            print_report(f"\n  To answer the questions interactively: supportable ask --keep {paths[0]}\n")
+    return MET if options.exit_zero else exit_code(status)
+
+
+def _for_ci(judgement: Judgement, status: str, form: str, paths: Sequence[str], full: bool) -> str:
+    """Return a JUnit or SARIF report, which must agree with the exit code; an empty string for other formats."""
+    if form == "junit":
+        from supportable.report import junit
+
+        return junit.render(judgement, full, status)
+    if form == "sarif":
+        from supportable.cli.repository import evidence_paths, repository_path
+        from supportable.report import sarif
+
+        return sarif.render(judgement, full, evidence_paths(paths, judgement), status, repository_path(Path(paths[0])))
+    return ""
+
+
+def _check_each(options: argparse.Namespace, question: Question, outputs: Outputs) -> int:
+    """Check each deployment separately, collect all in one SARIF run, and return the worst exit code."""
+    from supportable import checking
+    from supportable.cli.repository import deployment_paths, evidence_paths, repository_path
+    from supportable.files.save import save_text
+    from supportable.pages.words import printable
+    from supportable.report import sarif
+
+    paths, skipped = deployment_paths(options.paths, skip_unrelated=options.skip_unrelated)
+    for path in skipped:
+        remark(f"{printable(path)}: skipped, not a deployment file")
+    forms = {form for form, _ in outputs} | ({options.format} - {"text"})
+    if options.report_wrong or forms - {"sarif"}:
+        if len(paths) != 1:
+            raise UsageError("`--each` reports several deployments only as text or SARIF", None, "run `check` once for each deployment")
+        return _check(paths, options, question, outputs)
+    codes, runs = [], []
+    for path in paths:
+        location = repository_path(Path(path)) or path
+        try:
+            judgement, status = _judge([path], options, question)
+        except SupportableError as error:
+            remark(f"{printable(path)}: could not be checked\n{error}")
+            codes.append(FAILED)
+            runs.append(sarif.failed_run(location, error))
+            continue
+        codes.append(MET if options.exit_zero else exit_code(status))
+        if forms:
+            runs.append(sarif.run_of(judgement, options.full, evidence_paths([path], judgement), status, location))
+        if options.format == "text":
+            print_report(checking.one_line(judgement._replace(deployment=judgement.deployment._replace(name=path))))
+    log = sarif.render_together(runs)
+    for _, file in outputs:
+        save_text(file, log)
+    if options.format == "sarif":
+        print_report(log)
+    _summarise(codes)
+    return next((code for code in _OUTCOMES if code in codes), MET)
+
+
+def _summarise(codes: Sequence[int]) -> None:
+    if set(codes) - {MET}:
+        sys.stdout.flush()
+        counts = ", ".join(f"{codes.count(code)} {outcome}" for code, outcome in _OUTCOMES.items() if code in codes)
+        remark(f"Deployments: {counts}. For reasons and fixes: supportable check PATH")

@@ -1,0 +1,90 @@
+"""Finds the deployments among a repository's files, and the paths by which the repository knows them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from supportable.errors import UsageError
+from supportable.evidence.readers import open_reader
+from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.unwrapping import unwrapped
+
+if TYPE_CHECKING:
+    from supportable.verdict.judge import Judgement
+
+_MANIFEST_KEYS = [re.compile(rb"""(?m)^["']?%s["']?\s*:""" % key) for key in (b"apiVersion", b"kind")]
+"""Top-level keys of every Kubernetes object. Matched as text, because a Helm template is not valid YAML."""
+_HEAD_BYTES = 1 << 20
+
+
+def deployment_paths(given: Sequence[str], *, skip_unrelated: bool) -> tuple[list[str], list[str]]:
+    """Expand patterns, and return the deployments, each once, and the skipped files.
+
+    Unrelated files that a pattern matches are always skipped. A pattern without any deployment is an error, so that a typing mistake
+    cannot pass for success.
+    """
+    found: dict[Path, str] = {}
+    skipped: list[str] = []
+    for text in given:
+        is_pattern = bool(re.search(r"[*?\[]", text)) and not Path(text).exists()
+        matches = _matches(text) if is_pattern else [text]
+        unrelated = {path for path in matches if (is_pattern or skip_unrelated) and _is_unrelated(Path(path))}
+        if is_pattern and len(unrelated) == len(matches):
+            raise UsageError(f"no deployment matches `{text}`", None, "patterns are relative to the current folder")
+        skipped += sorted(unrelated)
+        for path in matches:
+            if path not in unrelated:
+                found.setdefault(Path(path).resolve(), path)
+    return list(found.values()), list(dict.fromkeys(skipped))
+
+
+def _matches(text: str) -> list[str]:
+    pattern = Path(text)
+    try:
+        return sorted(path.as_posix() for path in Path(pattern.anchor).glob(str(pattern.relative_to(pattern.anchor))))
+    except ValueError:
+        raise UsageError(f"`{text}` is not a valid pattern", None, "`**` stands for any folders, as in `**/*.yaml`") from None
+
+
+def _is_unrelated(path: Path) -> bool:
+    """Return whether a YAML or JSON file belongs to another tool. A file that cannot be read is kept, so that its error is reported."""
+    if path.suffix.lower() not in (".yaml", ".yml", ".json") or not path.is_file():
+        return False
+    try:
+        with path.open("rb") as file:
+            evidence = unwrapped(Evidence(path.name, file.read(_HEAD_BYTES)))
+    except OSError:
+        return False
+    return all(key.search(evidence.data) for key in _MANIFEST_KEYS) or not open_reader("deployment_file").recognises(evidence)
+
+
+def repository_path(path: Path) -> str:
+    """Return a path relative to the root of its repository, or an empty string if it is outside.
+
+    The root is that of the current folder's repository, else that of the path's repository, else the current folder.
+    """
+    here, path = Path.cwd(), path.resolve()
+    root = next((folder for folder in (here, *here.parents, path, *path.parents) if (folder / ".git").exists()), here)
+    return path.relative_to(root).as_posix() if path.is_relative_to(root) else ""
+
+
+def evidence_paths(paths: Sequence[str], judgement: Judgement) -> dict[str, str]:
+    """Map the file names in a judgement, which start with the last part of one of `paths`, to paths in the repository.
+
+    A file inside an archive maps to the archive. Files outside the repository are left out.
+    """
+    by_name = {path.name: path for path in (Path(text).resolve() for text in reversed(paths))}
+    found: dict[str, str] = {}
+    for file in (*(name for name, _ in judgement.read), *(unread.file for unread in judgement.unread)):
+        first, *inner = file.split("/")
+        location = by_name.get(first)
+        for part in inner:
+            if location is None or location.is_file():
+                break
+            location = location / part
+        if location is not None and (relative := repository_path(location)):
+            found[file] = relative
+    return found
