@@ -38,7 +38,7 @@ FORMATS = ("text", "json", "markdown", "html", "sarif", "junit")
 def run() -> NoReturn:
     """The command itself: `main`, without the collections of garbage and the tearing down that would cost a fifth of a short run."""
     gc.set_threshold(200_000, 50, 50)
-    # A stream that was closed before we started is `None`; what would go there is lost, as the caller asked.
+    # A stream that the caller closed is `None`; discard its output.
     sys.stdout = sys.stdout or Path(os.devnull).open("w")  # noqa: SIM115 - open as long as the process
     sys.stderr = sys.stderr or Path(os.devnull).open("w")  # noqa: SIM115 - as above
     try:
@@ -59,13 +59,13 @@ def main(arguments: Sequence[str] | None = None) -> int:
         sys.stdout.flush()
         return code
     except UsageError as error:
-        _complain(error)
+        _print_error(error)
         return WRONG_USE
     except SupportableError as error:
-        _complain(error, "no verdict was made" if given[:1] == ["check"] else "")
+        _print_error(error, "the deployment could not be checked" if given[:1] == ["check"] else "")
         return FAILED
     except BrokenPipeError:
-        # The reader of our output has left (`| head`): not an error, and the interpreter must not complain at exit.
+        # The pipe was closed (`| head`). Redirect the stream, or the interpreter reports the error again at exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return FAILED
     except KeyboardInterrupt:
@@ -77,7 +77,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         return FAILED
 
 
-def _complain(error: SupportableError, first: str = "") -> None:
+def _print_error(error: SupportableError, first: str = "") -> None:
     if first:
         print(f"supportable: {first}", file=sys.stderr)
     print(error if first else f"supportable: {error}", file=sys.stderr)
@@ -105,15 +105,15 @@ def spelled_out(given: Sequence[str]) -> list[str]:
     return ["serve", "start", *given[1:]] if starts else list(given)
 
 
-ABOUT = "Says whether a cluster is supported by its vendors' published policies, by whom, what is wrong, and what to do."
+ABOUT = "Checks a cluster against its vendors' support policies: is it supported, what is wrong, and how to fix it."
 
 
 _GROUPS = {
-    "policy": "Shows, checks, compares and starts packs of policies.",
-    "fleet": "Judges an inventory of many deployments, and says what to fetch next.",
-    "case": "Runs a support case by the policy's own rules: who may ask what of whom, now and not yet, and what was asked out of turn.",
-    "waiver": "Writes the text that asks an issuer for an exception.",
-    "reproduce": "Plans, runs and decides trials that are to make an issue appear, with stated error rates.",
+    "policy": "Shows, validates, compares and creates policy packs.",
+    "fleet": "Checks an inventory of many deployments, and shows which data to collect next.",
+    "case": "Tracks a support case under the vendor's policy: what each party may request and must do, and when.",
+    "waiver": "Writes a request to a vendor for an exception to a rule.",
+    "reproduce": "Plans, runs and evaluates trials to reproduce an issue, with stated error rates.",
     "serve": "Runs the web console and its API on this machine: `supportable serve [--port N] [--data FOLDER]`.",
 }
 
@@ -139,28 +139,28 @@ def top_commands() -> dict[str, Command]:
     """Return what can stand first after `supportable`."""
     return {
         "ask": _in_module("ask", "answer a question in your own words"),
-        "search": _in_module("search", "find the rules closest to any words"),
-        "init": _in_module("init", "write a deployment file to start from"),
+        "search": _in_module("search", "find the rules on a subject"),
+        "init": _in_module("init", "create a deployment file to fill in"),
         "check": _in_module("check", "check a deployment against its vendors' support policies"),
-        "timeline": _in_module("timeline", "tell the level of one deployment over time, and what changes it"),
-        "plan": _in_module("plan", "find the cheapest changes after which a deployment is supported"),
+        "timeline": _in_module("timeline", "show how a deployment's support changes over time"),
+        "plan": _in_module("plan", "find the cheapest changes that make a deployment supported"),
         "explain": Command(
-            "show a clause: what it says, where it stands, what it reads, its examples; or those that speak of something",
+            "show a rule with its source and examples, or list rules by keyword",
             _explain_arguments,
             _explain,
         ),
-        "facts": Command("show every fact read from evidence, and how to get those that are missing", _facts_arguments, _facts),
-        "policy": Command("show, check, compare and start policies; find their gaps; import dates", no_arguments, _group),
-        "waiver": Command("write the letter that asks an issuer for an exception", no_arguments, _group),
-        "case": Command("run a support case by the policy's own rules", no_arguments, _group),
-        "reproduce": Command("plan, run and decide trials that are to make an issue appear", no_arguments, _group),
-        "fleet": Command("judge an inventory of many deployments", no_arguments, _group),
+        "facts": Command("list the facts in evidence, and how to get missing ones", _facts_arguments, _facts),
+        "policy": Command("show, validate, compare, create and update policy packs", no_arguments, _group),
+        "waiver": Command("request an exception to a rule from a vendor", no_arguments, _group),
+        "case": Command("track a support case under the vendor's policy", no_arguments, _group),
+        "reproduce": Command("plan, run and evaluate trials to reproduce an issue", no_arguments, _group),
+        "fleet": Command("check an inventory of many deployments", no_arguments, _group),
         "serve": Command("run the web console and its API on this machine", no_arguments, _group),
-        "mcp": _in_module("mcp", "give your assistant these rules and verdicts as tools (Model Context Protocol)", machine=True),
-        "collect": _in_module("collect", "gather evidence on this machine into one bundle, without secrets"),
-        "doctor": Command("show what is installed and what works", no_arguments, _doctor),
-        "completion": _in_module("completion", "print the script with which a shell completes this command", machine=True),
-        "help": _in_module("help", "show the options of a command, or what there is about a word", machine=True),
+        "mcp": _in_module("mcp", "serve tools to an AI assistant (Model Context Protocol)", machine=True),
+        "collect": _in_module("collect", "collect evidence from this machine, without secrets"),
+        "doctor": Command("check the installation", no_arguments, _doctor),
+        "completion": _in_module("completion", "print a shell completion script", machine=True),
+        "help": _in_module("help", "show a command's options, or search the help", machine=True),
     }
 
 
@@ -189,11 +189,11 @@ def _explain_arguments(parser: argparse.ArgumentParser) -> None:
         "words",
         metavar="CLAUSE|WORDS|PATH",
         nargs="+",
-        help="the id of a clause, for example kb810986.hardware-listed-as-cluster, or words to look for, such as fencing; "
-        "with --why-not evidence, as for `check`",
+        help="a rule id, such as kb810986.hardware-listed-as-cluster, or keywords, such as fencing; "
+        "with --why-not, evidence as for `check`",
     )
     import_module("supportable.cli.why_not").arguments(parser)
-    question_arguments(parser, as_of="say whether it is in force on this day (default: today)")
+    question_arguments(parser, as_of="show whether the rule is in effect on this date (default: today)")
 
 
 def _explain(options: argparse.Namespace) -> int:
@@ -205,7 +205,7 @@ def _explain(options: argparse.Namespace) -> int:
     more = more if "." in clause else []
     if more or options.document or options.format != "text":
         given = f"`{more[0]}`" if more else "`--document`" if options.document else "`--format`"
-        raise UsageError(f"{given} means nothing for one clause", None, "`supportable explain --why-not full PATH...` asks about evidence")
+        raise UsageError(f"{given} cannot be used when explaining a rule", None, "for evidence, use `supportable explain --why-not full PATH...`")
     print_report(explain(options.words, question_of(options), width()))
     return MET
 
@@ -213,12 +213,12 @@ def _explain(options: argparse.Namespace) -> int:
 def _facts_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("paths", metavar="PATH", nargs="*", help="evidence, as for `check`")
     parser.add_argument(
-        "--fields", action="store_true", help="print the catalogue of fields instead; with words, the fields that have them"
+        "--fields", action="store_true", help="list all fields instead, or those that match the given words"
     )
     parser.add_argument(
-        "--topics", action="store_true", help="print the topics that `uses` may name instead; with words, the topics that have them"
+        "--topics", action="store_true", help="list the topics for `uses` instead, or those that match the given words"
     )
-    parser.add_argument("--why", metavar="FIELD", help="tell how the value of this field (or `nodes`) came about, and why it is unknown")
+    parser.add_argument("--why", metavar="FIELD", help="show where the value of a field (or `nodes`) comes from, or why it is unknown")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text or json (default: text)")
     vocabulary_argument(parser)
 
@@ -228,7 +228,7 @@ def _facts(options: argparse.Namespace) -> int:
 
     packs = packs_of(options)
     if options.topics and (options.fields or options.why is not None):
-        raise UsageError("`--topics` goes with neither `--fields` nor `--why`", None, "ask one thing at a time")
+        raise UsageError("`--topics` cannot be combined with `--fields` or `--why`", None, "use one of them")
     one_of(options.format, ("text", "json", *(["markdown"] if options.fields else [])), "format")
     if options.topics:
         from supportable.files.cache import cache_folder
@@ -243,7 +243,7 @@ def _facts(options: argparse.Namespace) -> int:
         print_report(why(options.why, options.paths, options.format, width()))
         return MET
     if not options.fields and not options.paths:
-        raise UsageError("no evidence was given", None, "name a PATH, or `--fields` for the catalogue")
+        raise UsageError("no evidence given", None, "specify a PATH, or use `--fields` to list the fields")
     print_report(
         fields_text(options.paths, options.format, width()) if options.fields else facts_text(options.paths, options.format, width())
     )
@@ -255,6 +255,6 @@ def _doctor(_options: argparse.Namespace) -> int:
     from supportable.files.cache import cache_folder
     from supportable.policy.updates import updated_packs, updates_folder
 
-    text, well = doctor(cache_folder(os.environ), updated_packs(updates_folder(os.environ)))
+    text, healthy = doctor(cache_folder(os.environ), updated_packs(updates_folder(os.environ)))
     print_report(text)
-    return MET if well else FAILED
+    return MET if healthy else FAILED

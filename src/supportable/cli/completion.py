@@ -45,7 +45,7 @@ complete -c supportable -f -a '(__supportable_complete)'
     "powershell": r"""Register-ArgumentCompleter -Native -CommandName supportable -ScriptBlock {
     param($word, $ast, $position)
     $words = @($ast.CommandElements | Select-Object -Skip 1 | ForEach-Object { $_.ToString() })
-    # Windows PowerShell hands no empty word on, so a new one has a sign of its own.
+    # Windows PowerShell drops empty arguments, so a flag marks the start of a new word.
     $next = if ($word) { @() } else { @('--next') }
     supportable complete @next -- @words | ForEach-Object {
         $name, $about = $_ -split "`t", 2
@@ -68,12 +68,12 @@ _LISTED = re.compile(r"(?:^|: )((?:[a-z][\w-]*(?: \(default\))?(?:, | or ))+[a-z
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of `completion`."""
     places = "; ".join(f"{shell}: {place}" for shell, place in WHERE.items())
-    parser.add_argument("shell", metavar="SHELL", help=f"{', '.join(SCRIPTS)}. Where to write it: {places}")
+    parser.add_argument("shell", metavar="SHELL", help=f"{', '.join(SCRIPTS)}. Where to save the script: {places}")
 
 
 def run(options: argparse.Namespace) -> int:
     """Print the script for a shell."""
-    one_of(options.shell, tuple(SCRIPTS), "shell that is known here")
+    one_of(options.shell, tuple(SCRIPTS), "supported shell")
     print_report(SCRIPTS[options.shell])
     return MET
 
@@ -92,7 +92,7 @@ def following(words: Sequence[str]) -> list[tuple[str, str]]:
     """Return the words that can stand in place of the last one, and what each is for.
 
     >>> following(["che"])
-    [('check', 'judge evidence by the policies that apply')]
+    [('check', "check a deployment against its vendors' support policies")]
     """
     *before, last = words or [""]
     return [(name, about.partition("\n")[0]) for name, about in _possible(before, last) if name.startswith(last)]
@@ -102,7 +102,7 @@ def _possible(before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
     from supportable.cli.commands import inside, top_commands
 
     if before[:1] == ["help"]:
-        # `help case open`: what follows is the words of a command; `help --man`: it is its own.
+        # `help case open` completes like `case open`, but `help --man` is an option of `help` itself.
         before = before if last.startswith("-") else before[1:]
     commands: Mapping[str, Command] = top_commands()
     for number, word in enumerate(before):

@@ -1,7 +1,7 @@
 """`supportable help`: the options of a command, what there is about a word, and the manual page.
 
 In: words. Out: text; `help check` is `check --help`. A word that is no command is looked for in commands, rules and fields. The manual page
-is made of the same tables, so it has every command.
+is escaped of the same tables, so it has every command.
 """
 
 from __future__ import annotations
@@ -14,38 +14,38 @@ from supportable.errors import UsageError
 from supportable.pages.words import filled
 
 ENVIRONMENT = {
-    "SUPPORTABLE_CACHE": "the folder for compiled policies; empty for none (default: the user's cache folder)",
-    "SUPPORTABLE_CONFIG": "the file with your settings; empty for none (default: supportable/config.toml in your configuration folder)",
+    "SUPPORTABLE_CACHE": "the folder for compiled policies; empty for none (default: your cache folder)",
+    "SUPPORTABLE_CONFIG": "the settings file; empty for none (default: supportable/config.toml in your configuration folder)",
     "SUPPORTABLE_DATABASE": "the PostgreSQL database of the console (default: SQLite files in its data folder)",
-    "SUPPORTABLE_PACKS": "the folder for packs that `policy update` brought; empty for none (default: your data folder)",
-    "SUPPORTABLE_PERSON": "who makes the entries of a case (default: your user name)",
-    "SUPPORTABLE_STORE": "where cases are kept (default: the user's data folder)",
-    "SUPPORTABLE_VECTORS": "the folder of a sentence model with which search reorders its matches (default: none)",
-    "NO_COLOR": "not empty: no colours",
-    "COLUMNS": "the width of texts",
+    "SUPPORTABLE_PACKS": "the folder for packs that `policy update` installs; empty for none (default: your data folder)",
+    "SUPPORTABLE_PERSON": "the name recorded with case entries (default: your user name)",
+    "SUPPORTABLE_STORE": "where cases are stored (default: your data folder)",
+    "SUPPORTABLE_VECTORS": "the folder of a sentence embedding model that reranks search results (default: none)",
+    "NO_COLOR": "disables colours if it is not empty",
+    "COLUMNS": "the width of text output",
 }
 EXIT_CODES = {
-    "0": "supported, or done",
-    "1": "no answer could be made: a mistake in a file, a file that cannot be written",
-    "2": "wrong use of the command",
-    "3": "nothing to judge",
-    "10": "not supported, or not at the level that was asked for",
-    "11": "open, not covered by any document, or resting on what was taken for ordinary",
+    "0": "supported, or success",
+    "1": "error, such as a mistake in a file or a file that cannot be written",
+    "2": "incorrect usage",
+    "3": "nothing to check",
+    "10": "not supported, or below the required level",
+    "11": "more information needed, not covered by any document, or dependent on assumptions",
 }
 EXAMPLES = {
-    'supportable ask "Exchange SE on Windows Server 2025, 4-node DAG on VMware"': "Answer at once.",
-    "supportable ask": "Ask one question after the other, and keep the answers in a file.",
-    'supportable search "DAG witness on a NAS"': "Find the rules closest to any words.",
-    "supportable check *.tar.gz": "Judge what `supportable collect` brought from each node.",
-    "supportable plan cluster.yaml": "Find the cheapest changes after which it is supported.",
+    'supportable ask "Exchange SE on Windows Server 2025, 4-node DAG on VMware"': "Answer a question.",
+    "supportable ask": "Describe a system interactively, and save the answers in a file.",
+    'supportable search "DAG witness on a NAS"': "Find the rules on a subject.",
+    "supportable check *.tar.gz": "Check the bundles that `supportable collect` wrote on each node.",
+    "supportable plan cluster.yaml": "Find the cheapest changes that make the cluster supported.",
 }
 ABOUT_MAX = 10
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    parser.add_argument("words", metavar="WORD", nargs="*", help="a command, or a word to look for, such as fencing")
-    parser.add_argument("--man", action="store_true", help="print the manual page, for `man`")
+    parser.add_argument("words", metavar="WORD", nargs="*", help="a command, or a keyword such as fencing")
+    parser.add_argument("--man", action="store_true", help="print the manual page in `man` format")
 
 
 def run(options: argparse.Namespace) -> int:
@@ -61,7 +61,7 @@ def run(options: argparse.Namespace) -> int:
     text = about(options.words, width())
     if not text:
         words = " ".join(options.words)
-        raise UsageError(f"there is nothing about `{words}`", None, "`supportable help` lists the commands")
+        raise UsageError(f"no help found for `{words}`", None, "`supportable help` lists the commands")
     print_report(text)
     return MET
 
@@ -110,14 +110,14 @@ def manual_page() -> str:
     lines = [
         '.TH SUPPORTABLE 1 "" "" "User Commands"',
         ".SH NAME",
-        r"supportable \- say whether a cluster is supported, by whom, what is wrong, and what to do",
+        r"supportable \- check a cluster against its vendors' support policies",
         ".SH SYNOPSIS",
         ".B supportable",
         r"\fICOMMAND\fR [\fIOPTIONS\fR]",
         ".SH DESCRIPTION",
         _escaped(ABOUT),
         ".PP",
-        _escaped("`supportable help COMMAND` shows the options of a command, `supportable help WORD` what there is about a word."),
+        _escaped("`supportable help COMMAND` shows a command's options. `supportable help WORD` searches commands, facts and rules."),
     ]
     for title, entries in sections.items():
         lines.append(f".SH {title}")
@@ -127,5 +127,5 @@ def manual_page() -> str:
 
 def _escaped(text: str) -> str:
     """Return a text as troff takes it: backslashes, hyphens that are typed, and a line that begins like a macro."""
-    made = text.replace("\\", r"\e").replace("-", r"\-")
-    return rf"\&{made}" if made[:1] in (".", "'") else made
+    escaped = text.replace("\\", r"\e").replace("-", r"\-")
+    return rf"\&{escaped}" if escaped[:1] in (".", "'") else escaped

@@ -27,7 +27,7 @@ QUESTIONS_MAX, TRIED_MAX = 8, 3
 
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    parser.add_argument("words", metavar="WORDS|PATH", nargs="+", help='the system, such as "rhel ha" or "exchange dag"; or evidence')
+    parser.add_argument("words", metavar="WORDS|PATH", nargs="+", help='a system, such as "rhel ha" or "exchange dag", or evidence')
     parser.add_argument("-o", "--output", metavar="FILE", help="write FILE (default: print it)")
 
 
@@ -50,21 +50,21 @@ def run(options: argparse.Namespace) -> int:
         reading = Reading(system.deployment._replace(name="my cluster"), (), ())
         examples = {SYSTEM: system.candidates[SYSTEM][0][-1]} if SYSTEM in system.candidates else {}
     known = reading.deployment
-    # Who names nothing has named no cluster, either.
+    # Words that name nothing still imply "no cluster service", which does not count as a fact.
     if not known.listing("nodes").items and set(known.values.items()) <= {("cluster.service", ABSENT)}:
         raise UsageError(
-            "nothing was understood", None, 'name a system, such as `supportable init "sql server failover cluster"`, or evidence'
+            "no system was recognised", None, 'name a system, such as `supportable init "sql server failover cluster"`, or evidence'
         )
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
-        raise UsageError(f"`{target}` is there already", None, "name another file, or remove it first")
+        raise UsageError(f"`{target}` already exists", None, "specify another file, or remove it first")
     asked = [Asked(one.text, (one.field,), "") for one in _questions(Advisor(), reading, examples)]
     text = start_file(known, asked, str(target or "FILE"), examples)
     if target is None:
         print_report(text)
     else:
         save_text(target, text)
-        print_report(f"wrote {target}; answer what you can, then: supportable check {target}\n")
+        print_report(f"Wrote {target}. Fill in what you know, then run: supportable check {target}\n")
     return MET
 
 
@@ -76,7 +76,7 @@ def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> 
     while advice.question is not None and len(asked) < QUESTIONS_MAX:
         question = advice.question
         asked.append(question)
-        # A system that is refused has no further questions, so an answer is taken that goes on.
+        # An unsupported system has no further questions, so choose an answer that keeps it supported.
         for answer in [*_likely(question, examples), dict.fromkeys(question.fields)]:
             advice = advisor.check(known, answers=answers | answer, as_of=today())
             if advice.answer.status not in (NOT_SUPPORTED, LIMITED):

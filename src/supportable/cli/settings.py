@@ -18,7 +18,7 @@ from supportable.facts.tuples import NamedTuple
 WHEN = ("auto", "always", "never")
 """When colours are used."""
 WIDTHS = range(40, 201)
-_JUDGED = ("as_of", "as-of", "known", "document", "documents", "pack", "packs", "issuer", "issuers", "require")
+_COMMAND_LINE_ONLY = ("as_of", "as-of", "known", "document", "documents", "pack", "packs", "issuer", "issuers", "require")
 
 
 class Settings(NamedTuple):
@@ -53,7 +53,7 @@ def settings() -> Settings:
         return Settings()
     except (OSError, UnicodeError) as error:
         why = reason_of(error) if isinstance(error, OSError) else "not UTF-8 text"
-        raise UsageError(f"your settings cannot be read: {why}", Place(str(path))) from None
+        raise UsageError(f"cannot read the settings file: {why}", Place(str(path))) from None
     return settings_of(text, str(path)) if text else Settings()
 
 
@@ -69,21 +69,21 @@ def settings_of(text: str, file: str) -> Settings:
     try:
         found = tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
-        raise UsageError(f"your settings are not TOML: {error}", Place(file), 'write for example `color = "never"`') from None
+        raise UsageError(f"the settings file is not valid TOML: {error}", Place(file), 'for example: `color = "never"`') from None
     known = Settings._field_defaults
     for name, value in found.items():
-        if name in _JUDGED:
-            hint = "what is judged is said with each command, so that the same command gives everybody the same answer"
-            raise UsageError(f"`{name}` is no setting", Place(file), hint)
+        if name in _COMMAND_LINE_ONLY:
+            hint = "pass it on the command line, so that the same command gives everyone the same answer"
+            raise UsageError(f"`{name}` is not a setting", Place(file), hint)
         if name not in known:
             near = nearest(name, known)
-            raise UsageError(f"`{name}` is no setting", Place(file), f"did you mean `{near}`?" if near else f"settings: {', '.join(known)}")
+            raise UsageError(f"`{name}` is not a setting", Place(file), f"did you mean `{near}`?" if near else f"settings: {', '.join(known)}")
         if type(value) is not type(known[name]):
-            kind = {str: "a text in quotes", int: "a whole number", bool: "true or false"}[type(known[name])]
-            raise UsageError(f"`{name}` is {kind}", Place(file))
-    made = Settings(**found)
-    if made.color not in WHEN:
-        raise UsageError(f"`{made.color}` is not a value of `color`", Place(file), f"one of {', '.join(WHEN)}")
-    if made.width and made.width not in WIDTHS:
-        raise UsageError(f"`{made.width}` is not a width", Place(file), f"columns, from {WIDTHS.start} to {WIDTHS.stop - 1}")
-    return made
+            kind = {str: "a quoted string", int: "a whole number", bool: "true or false"}[type(known[name])]
+            raise UsageError(f"`{name}` must be {kind}", Place(file))
+    parsed = Settings(**found)
+    if parsed.color not in WHEN:
+        raise UsageError(f"`{parsed.color}` is not a value of `color`", Place(file), f"use one of {', '.join(WHEN)}")
+    if parsed.width and parsed.width not in WIDTHS:
+        raise UsageError(f"`{parsed.width}` is not a valid width", Place(file), f"use {WIDTHS.start} to {WIDTHS.stop - 1} columns")
+    return parsed

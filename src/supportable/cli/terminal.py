@@ -38,7 +38,7 @@ class Parser(argparse.ArgumentParser):
         """Read arguments; where the command says so, what is said in free words may stand last, after the options."""
         if self._mixing or not self.get_default("words_last"):
             return super().parse_known_args(args, namespace)
-        # Which calls this method again, twice.
+        # `parse_known_intermixed_args` calls this method again, twice.
         self._mixing = True
         try:
             return self.parse_known_intermixed_args(args, namespace)
@@ -47,7 +47,7 @@ class Parser(argparse.ArgumentParser):
 
     def error(self, message: str) -> NoReturn:
         """Refuse what was given."""
-        raise UsageError(message[:1].lower() + message[1:], None, f"`{self.prog} --help` shows what can be given")
+        raise UsageError(message[:1].lower() + message[1:], None, f"`{self.prog} --help` shows the usage")
 
 
 class Command(NamedTuple):
@@ -68,13 +68,13 @@ def choose(program: str, about: str, commands: Mapping[str, Command], given: Seq
     if given and given[0] in commands:
         command = commands[given[0]]
         options = parser_of(f"{program} {given[0]}", command).parse_args(given[1:])
-        _shown["color"] = options.color or ""
+        _display["color"] = options.color or ""
         if options.color is not None:
             one_of(options.color, WHEN, "value of `--color`")
         if (command.machine or getattr(options, "format", "text") != "text") and isinstance(sys.stdout, TextIOWrapper):
-            # What a program reads is the same bytes on every system.
+            # Output for programs has the same bytes on every system.
             sys.stdout.reconfigure(encoding="utf-8", newline="\n")
-        with _working(f"{program} {given[0]}"):
+        with _progress_shown(f"{program} {given[0]}"):
             return command.run(options)
     if given and not given[0].startswith("-"):
         near = nearest(given[0], commands)
@@ -86,7 +86,7 @@ def choose(program: str, about: str, commands: Mapping[str, Command], given: Seq
         prog=program,
         usage=f"{program} COMMAND ...",
         description=about,
-        epilog=f"commands:\n{listed}\n\n`{program} COMMAND --help` shows the options of one.",
+        epilog=f"commands:\n{listed}\n\n`{program} COMMAND --help` shows a command's options.",
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.parse_args(given)
@@ -98,23 +98,23 @@ def parser_of(program: str, command: Command) -> Parser:
     """Return the parser of a command."""
     parser = Parser(prog=program, description=command.help[:1].upper() + command.help[1:] + ".")
     command.arguments(parser)
-    parser.add_argument("--color", metavar="WHEN", help="use colours: auto, always, never (default: auto, at a terminal)")
+    parser.add_argument("--color", metavar="WHEN", help="use colours: auto, always, never (default: auto, only in a terminal)")
     return parser
 
 
-_shown: dict[str, str] = {"color": ""}
+_display: dict[str, str] = {"color": ""}
 """What the arguments of this run say of how things are shown."""
 _lines: list[Line] = []
 """The line that says that work goes on, where there is one."""
 
 
 @contextmanager
-def _working(doing: str) -> Iterator[None]:
+def _progress_shown(doing: str) -> Iterator[None]:
     """Say that work goes on, where somebody sits at a terminal and it takes more than a second."""
     if not sys.stderr.isatty():
         yield
         return
-    # Imported here because it needs threads, which scripts do not wait for.
+    # Imported here so that scripts do not pay for importing `threading`.
     from supportable.cli.progress import Line
 
     _lines[:] = [Line(doing, width)]
@@ -163,7 +163,7 @@ def day(text: str) -> str:
     try:
         return date.fromisoformat(text).isoformat()
     except ValueError:
-        raise UsageError(f"`{text}` is not a date", None, "write year-month-day, for example 2008-06-01") from None
+        raise UsageError(f"`{text}` is not a date", None, "use YYYY-MM-DD, for example 2008-06-01") from None
 
 
 def one_of(text: str, known: Sequence[str], what: str) -> None:
@@ -179,8 +179,8 @@ def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
         return form, Path(name)
     suffix = Path(text).suffix.lower()
     if suffix not in by_suffix:
-        hint = f"write FORMAT:FILE, for example `json:{text}`; endings: {', '.join(by_suffix)}"
-        raise UsageError(f"the format of `{text}` is not clear from its ending", None, hint)
+        hint = f"use FORMAT:FILE, for example `json:{text}`, or one of the extensions {', '.join(by_suffix)}"
+        raise UsageError(f"cannot tell the format of `{text}` from its extension", None, hint)
     return by_suffix[suffix], Path(text)
 
 
@@ -199,7 +199,7 @@ def width() -> int:
 
 def colour() -> bool:
     """Return whether the text may be coloured: as `--color` says, then NO_COLOR, then the user's settings, then by the terminal."""
-    when = _shown["color"] or ("never" if os.environ.get("NO_COLOR") else settings().color)
+    when = _display["color"] or ("never" if os.environ.get("NO_COLOR") else settings().color)
     if when != "auto":
         return when == "always"
     return sys.stdout.isatty() and os.environ.get("TERM") != "dumb"
