@@ -1,4 +1,4 @@
-"""Adds one step to the build: the packs are parsed and compiled (`supportable.cli.prebuild`). All else is in pyproject.toml."""
+"""Adds one step to the build: parsing and compiling the packs (`supportable.cli.prebuild`). Everything else is in pyproject.toml."""
 
 import os
 import shutil

@@ -1,4 +1,4 @@
-"""Files -> their SHA-256, as `sha256sum --check` reads them; that program is not on every system."""
+"""Prints the SHA-256 of files in the format of `sha256sum`, which not every system has."""
 
 import hashlib
 import sys

@@ -1,4 +1,4 @@
-"""Print constraints for pip that hold each library of the product at the lowest version which `pyproject.toml` declares."""
+"""Prints pip constraints that pin each library of the product to the lowest version that `pyproject.toml` allows."""
 
 import re
 import sys

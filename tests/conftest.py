@@ -1,4 +1,4 @@
-"""What tests share: one cache, packs that are parsed once, the material beside the checkout, the command, and PostgreSQL."""
+"""Shared test setup: one cache, packs that are parsed once, the reference material beside the checkout, the command, and PostgreSQL."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def pytest_sessionfinish():
 
 @pytest.fixture(autouse=True)
 def catalogue_as_shipped():
-    """What one test's pack adds to the catalogue, the next test does not see."""
+    """Remove what a test's pack added to the catalogue, so that the next test does not see it."""
     yield
     command_runs.reset_catalogue()
 
@@ -74,7 +74,7 @@ def command():
 
 @pytest.fixture(scope="session")
 def process():
-    """Like `command`, in a new process: for what only a process shows, such as hash seeds, start-up, servers and caches on disk."""
+    """Like `command`, but in a new process: for hash seeds, start-up, servers and caches on disk."""
     return command_runs.own_process
 
 

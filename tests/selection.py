@@ -1,4 +1,4 @@
-"""A pytest plugin that says which tests `--quick` runs, and how workers share a run."""
+"""A pytest plugin that selects the tests of `--quick`, and distributes a run among workers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Documents that cannot go stale: what they show is what the program does, and what the program has they name."""
+"""The docs match the program: their examples are its output, and they name all its commands, formats and operators."""
 
 from __future__ import annotations
 

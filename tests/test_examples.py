@@ -1,4 +1,4 @@
-"""What README and docs show is what the command does: every command and option is there, what can be run runs, transcripts are true."""
+"""Every command and option in the README and the docs exists, the examples run, and the transcripts match the output."""
 
 from __future__ import annotations
 
@@ -67,16 +67,16 @@ FILES["agreement-2026.txt"] = FILES["agreement.txt"]
 
 
 def run(words: tuple[str, ...] | list[str]) -> tuple[int, str, str]:
-    """Run the command in this process; return its exit code, output and complaint."""
-    out, complaint = StringIO(), StringIO()
-    with redirect_stdout(out), redirect_stderr(complaint):
+    """Run the command in this process; return its exit code, output and errors."""
+    out, errors = StringIO(), StringIO()
+    with redirect_stdout(out), redirect_stderr(errors):
         code = main(words)
-    return code, out.getvalue(), complaint.getvalue()
+    return code, out.getvalue(), errors.getvalue()
 
 
 @pytest.fixture
 def place(tmp_path, monkeypatch) -> Path:
-    """A folder with what the docs speak of."""
+    """A folder with the files that the docs mention."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.setenv("SUPPORTABLE_STORE", str(tmp_path / "cases.sqlite"))
@@ -107,13 +107,13 @@ def test_every_command_and_option_that_is_named_exists():
 
 
 def is_run(one: Typed) -> bool:
-    """Whether a command can be run here: one that stands as an example, and not only in a sentence."""
+    """Whether a command can be run here: an example, not a mention in a sentence."""
     return one.is_example and not any(re.search(words, " ".join(one.words)) for words in ELSEWHERE)
 
 
 @pytest.mark.parametrize("page", sorted({one.page for one in TYPED if is_run(one)}))
-def test_what_stands_as_an_example_runs(page, place):
-    """The commands of a page, in their order and in one folder, each do their work: no mistake, and no wrong use."""
+def test_the_examples_of_a_page_run(page, place):
+    """The commands of a page run in order, in one folder, without an error or incorrect usage."""
     failed = []
     if page in ("packet.md", "reproduction.md"):
         run(["case", "open", "bundle", "--issue", "It does not start", "--as-of", "2009-06-30"])
@@ -123,14 +123,14 @@ def test_what_stands_as_an_example_runs(page, place):
         for output in (words[number + 1] for number, word in enumerate(words) if word == "-o"):
             if Path(output).is_file():
                 Path(output).unlink()
-        code, _, complaint = run(words)
-        failed += [f"{one}: {complaint}"] if code in (1, 2) else []
+        code, _, errors = run(words)
+        failed += [f"{one}: {errors}"] if code in (1, 2) else []
 
     assert failed == []
 
 
 def test_each_reason_not_to_run_an_example_is_needed():
-    """A line of the table above that no example has any more goes."""
+    """`ELSEWHERE` has no entry that matches no example."""
     written = [" ".join(one.words) for one in TYPED]
 
     assert [words for words in ELSEWHERE if not any(re.search(words, line) for line in written)] == []
@@ -138,16 +138,16 @@ def test_each_reason_not_to_run_an_example_is_needed():
 
 @pytest.mark.parametrize("shown", TRANSCRIPTS, ids=lambda one: f"{one.page}: {one.typed[:40]}")
 def test_a_transcript_is_what_the_command_prints(shown: Transcript, monkeypatch):
-    """What is typed names its day, and prints what stands below it; `...` stands for lines that were left out."""
+    """The command names its dates and prints the text below it; `...` stands for lines that were left out."""
     monkeypatch.chdir(ROOT)
     monkeypatch.setenv("COLUMNS", "80")
-    _, out, complaint = run(shlex.split(shown.typed.removeprefix("supportable ")))
+    _, out, errors = run(shlex.split(shown.typed.removeprefix("supportable ")))
 
     assert "--as-of" in shown.typed and "--known" in shown.typed
-    assert shown.matches(out + complaint), f"it prints now:\n{out}{complaint}"
+    assert shown.matches(out + errors), f"it prints now:\n{out}{errors}"
 
 
-def test_output_stands_in_transcripts_only():
+def test_output_is_shown_in_transcripts_only():
     """A block without a language holds commands, so that no output is shown that nobody compares; the README's has a test of its own."""
     pages = [page for page in PAGES if page.name != "README.md"]
     plain = [(page.name, line) for page in pages for kind, text in blocks(page) if not kind for line in text.splitlines() if line.strip()]

@@ -1,4 +1,4 @@
-"""From nothing to an answer: a wheel from a git address has all that the program reads, and answers where there is no checkout."""
+"""A wheel built from a git address contains every file that the program reads, and works without a checkout."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def wheel(tmp_path_factory) -> Path:
 
 
 def test_the_wheel_has_every_file_that_the_program_reads(wheel):
-    """Packs, names, schemas, templates and the script for Windows: whatever git keeps below `src` is in the wheel."""
+    """Packs, names, schemas, templates and the script for Windows: every tracked file below `src` is in the wheel."""
     tracked = subprocess.run(["git", "ls-tree", "-r", "--name-only", "HEAD", "src"], cwd=ROOT, capture_output=True, text=True, check=True)
     wanted = {name.removeprefix("src/") for name in tracked.stdout.splitlines()}
 
@@ -59,28 +59,28 @@ def site(wheel, tmp_path_factory) -> Path:
     return folder
 
 
-def test_what_was_installed_answers(site, tmp_path):
+def test_the_installed_wheel_answers(site, tmp_path):
     """An Exchange, a SQL Server, a RHEL and a SLES system, each in one command, from a folder of its own."""
     installed = {"PYTHONPATH": str(site), "SUPPORTABLE_CACHE": str(tmp_path)}
     started = "import supportable; print(supportable.__file__)"
 
     assert run("-c", started, **installed).startswith(str(site))
     for words, headline in SYSTEMS.items():
-        said = run("-m", "supportable", "ask", words, "--quiet", "--as-of", "2026-12-18", **installed)
-        assert headline in said, words
+        printed = run("-m", "supportable", "ask", words, "--quiet", "--as-of", "2026-12-18", **installed)
+        assert headline in printed, words
 
 
 def test_the_first_run_after_installing_parses_no_pack(site, tmp_path):
-    """With an empty cache, `ask` answers from what the wheel brought prebuilt."""
+    """With an empty cache, `ask` answers from the wheel's prebuilt packs."""
     script = "import sys; from supportable.cli import main; main(['ask', 'RHEL 9 HA cluster without fencing']); print(*sys.modules)"
-    said = run("-c", script, PYTHONPATH=str(site), SUPPORTABLE_CACHE=str(tmp_path))
+    printed = run("-c", script, PYTHONPATH=str(site), SUPPORTABLE_CACHE=str(tmp_path))
 
-    assert "Not supported by Red Hat" in said
-    assert {"supportable.policy.parse", "supportable.policy.parse_vocabulary"}.isdisjoint(said.split())
+    assert "Not supported by Red Hat" in printed
+    assert {"supportable.policy.parse", "supportable.policy.parse_vocabulary"}.isdisjoint(printed.split())
 
 
-def test_an_older_python_gets_a_sentence():
-    """The single file is started by whatever `python3` is there: what it reads first is old Python, and says what is needed."""
+def test_an_older_python_gets_a_clear_message():
+    """Any `python3` may start the single file, so the first files that it reads use old syntax and name the required version."""
     first = ("src/supportable/__init__.py", "src/supportable/cli/__init__.py")
     for name in first:
         ast.parse((ROOT / name).read_text(), feature_version=(3, 8))

@@ -1,4 +1,4 @@
-# A sample: no such list exists. It shows what the mapping of a catalogue says.
+# A sample mapping for an invented catalogue.
 issuer: contoso-storage
 subject: Arrays that Contoso Storage lists for failover clusters
 document:

@@ -1,4 +1,4 @@
-# What no file on the machines says.
+# Facts that no file on the machines contains.
 deployment: contoso-mail
 workload: {product: exchange-server, release: "2007", edition: enterprise, service_pack: 1}
 contracts:

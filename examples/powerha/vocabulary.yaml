@@ -1,4 +1,4 @@
-# What this pack adds to the program's words. PowerHA itself is a known cluster service already.
+# The vocabulary that this pack adds. PowerHA itself is already a known cluster service.
 issuer: {name: Contoso Power Care, aliases: [Contoso]}
 
 values:

@@ -1,7 +1,7 @@
-"""Puts "what may I ask now" into Zammad: an internal note in the ticket of each open case, whenever it has changed.
+"""Adds an internal note with the permitted next steps to the Zammad ticket of each open case, whenever they have changed.
 
-Run it every few minutes on the machine of the console. It needs Python alone, and these in its environment:
-SUPPORTABLE_URL (http://127.0.0.1:8910), SUPPORTABLE_TOKEN (`supportable serve token zammad`), ZAMMAD_URL, and ZAMMAD_TOKEN (ticket.agent).
+Run it every few minutes on the console's machine. It needs only Python and these environment variables: SUPPORTABLE_URL
+(http://127.0.0.1:8910), SUPPORTABLE_TOKEN (`supportable serve token zammad`), ZAMMAD_URL, and ZAMMAD_TOKEN (ticket.agent).
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Each form of question in the table of `docs/command.md` gets what the table promises."""
+"""Each form of question in the table of `docs/asking.md` gets what the table promises."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The real command: exit codes, outputs, and what it says when something is wrong."""
+"""The command: exit codes, outputs, and error messages."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def test_the_answer_comes_first(command, file):
 
 
 def test_several_outputs_at_once(command, file, tmp_path):
-    """`-o` writes each format by its ending, or by `FORMAT:FILE`, beside what is printed."""
+    """`-o` writes each format by its extension, or by `FORMAT:FILE`, beside what is printed."""
     run = command("check", file(VCS), *ONE, "-o", tmp_path / "v.json", "-o", f"text:{tmp_path / 'v.out'}", "--format", "json")
 
     assert run.stdout == (tmp_path / "v.json").read_text()
@@ -80,20 +80,20 @@ def test_several_outputs_at_once(command, file, tmp_path):
         (("check", "d.yaml", "--require", "ful"), 2, ["`ful` is not a level", "did you mean `full`?"]),
         (("check", "d.yaml", "--as-of", "2008-13-01"), 2, ["`2008-13-01` is not a date"]),
         (("check", "d.yaml", "--document", "KB81O986"), 2, ["no pack holds a document `KB81O986`", "did you mean `KB810986`?"]),
-        (("check", "d.yaml", "-o", "report"), 2, ["the format of `report` is not clear"]),
+        (("check", "d.yaml", "-o", "report"), 2, ["cannot tell the format of `report`"]),
         (("check", "d.yaml", "-o", "nowhere/report.json"), 1, ["cannot be written"]),
         (("check", "d.yaml", "-o", "d.yaml/report.json"), 1, ["`d.yaml/report.json` cannot be written"]),
         (("check", "d.yaml", "--pack", "nowhere"), 2, ["is not a pack"]),
         (("explain", "kb810986.hardware"), 2, ["unknown clause", "did you mean"]),
-        (("facts",), 2, ["no evidence was given"]),
+        (("facts",), 2, ["no evidence given"]),
         (("policy", "lst"), 2, ["did you mean `list`?"]),
         (("policy", "coverage", "KB810986"), 2, ["--source"]),
         (("policy", "schema", "verdikt"), 2, ["did you mean `verdict`?"]),
         (("policy", "show", "microsoft"), 2, ["unknown pack `microsoft`"]),
     ],
 )
-def test_wrong_use_is_told_in_a_sentence_and_a_hint(arguments, code, parts, command, file, tmp_path):
-    """Wrong use exits with 2 (1 for what cannot be written), says what is wrong and what to do, and shows no traceback."""
+def test_incorrect_usage_gets_a_message_and_a_hint(arguments, code, parts, command, file, tmp_path):
+    """Incorrect usage exits with 2 (1 for what cannot be written), says what is wrong and what to do, and shows no traceback."""
     file(VCS)
     run = command(*arguments, cwd=tmp_path)
 
@@ -103,13 +103,13 @@ def test_wrong_use_is_told_in_a_sentence_and_a_hint(arguments, code, parts, comm
     assert sorted(one.name for one in tmp_path.iterdir()) == ["d.yaml"]
 
 
-def test_a_mistake_in_a_deployment_file_stops_with_its_place(command, file):
+def test_a_mistake_in_a_deployment_file_is_reported_with_its_location(command, file):
     """No verdict is made from a deployment file with a typo; the message has file, line, column and the nearest right word."""
     run = command("check", file(VCS.replace("service:", "servise:")))
 
     assert run.returncode == 1
     assert run.stdout == ""
-    assert "no verdict was made" in run.stderr
+    assert "could not be checked" in run.stderr
     assert "d.yaml:3:11: unknown field `cluster.servise`" in run.stderr
     assert "hint: did you mean `cluster.service`?" in run.stderr
 
@@ -133,7 +133,7 @@ def test_nothing_to_judge_is_not_a_pass(command, tmp_path):
     assert run.returncode in (3, 11)
 
 
-def test_a_closed_pipe_is_no_traceback(command, file):
+def test_a_closed_pipe_gives_no_traceback(command, file):
     """`supportable check ... | head -1` ends quietly."""
     import subprocess
     import sys
@@ -154,7 +154,7 @@ def test_secrets_and_terminal_escapes_do_not_come_through(command, file):
 
 
 def test_two_sources_that_disagree_are_both_named(command, tmp_path):
-    """The fact is unknown and the report names both places."""
+    """The fact is unknown and the report names both locations."""
     (tmp_path / "a.yaml").write_text("workload: {product: exchange-server, release: 2003}\ncluster: {service: mscs}\n")
     (tmp_path / "b.yaml").write_text("cluster: {service: lifekeeper}\n")
 
@@ -164,7 +164,7 @@ def test_two_sources_that_disagree_are_both_named(command, tmp_path):
     assert "a.yaml:2" in text and "b.yaml:1" in text
 
 
-def test_dates_decide_which_documents_speak(command, file):
+def test_dates_decide_which_documents_apply(command, file):
     """A document that was not published by the known date is set aside with the reason, and nothing passes for it."""
     run = command("check", file(FULL), *ONE, "--known", "2005-01-01", "--format", "json")
     answer = json.loads(run.stdout)
@@ -187,8 +187,8 @@ def test_dates_decide_which_documents_speak(command, file):
         ("--version",),
     ],
 )
-def test_what_one_can_read_works_and_fits(arguments, command):
-    """Each reading command exits with 0 and keeps to 80 columns where it wraps prose."""
+def test_read_only_commands_succeed(arguments, command):
+    """Each exits with 0 and prints something."""
     run = command(*arguments)
 
     assert run.returncode == 0, run.stderr
@@ -233,7 +233,7 @@ def test_files_named_one_by_one_are_one_deployment(command):
 
 
 @pytest.mark.parametrize(("redirect", "code"), [("> /dev/full", 1), (">&-", 10), ("2>&-", 10), ("> /dev/full 2> /dev/full", 1)])
-def test_output_that_cannot_be_written_is_told_and_is_no_traceback(redirect, code, file):
+def test_output_that_cannot_be_written_is_reported_without_a_traceback(redirect, code, file):
     """A full disk is an error in one sentence; a stream that is closed from the start is no error."""
     import subprocess
     import sys

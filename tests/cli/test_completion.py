@@ -1,4 +1,4 @@
-"""Completion: what can follow, and scripts that four shells take."""
+"""Completion: the candidates, and the scripts for four shells."""
 
 from __future__ import annotations
 

@@ -18,7 +18,7 @@ def test_help_about_a_command_is_its_own(command):
 
 
 def test_a_word_is_looked_for_in_everything(command):
-    """Commands, facts and rules; a word that stands nowhere is an error, as an unknown id is."""
+    """Commands, facts and rules; a word that matches nothing is an error, as an unknown id is."""
     shown = command("help", "fencing").stdout
     assert "cluster.fencing_enabled" in shown and "article-2881341.fencing-enabled" in shown
     assert "article-2881341.fencing-enabled" in command("explain", "fencing").stdout
@@ -35,7 +35,7 @@ def test_the_manual_page_is_current_and_names_every_command(command):
 
 
 def test_the_manual_page_is_read_without_a_warning():
-    """groff has nothing to say about it."""
+    """groff formats it without warnings."""
     done = subprocess.run([program("groff"), "-man", "-Tutf8", "-ww", str(PAGE)], capture_output=True, text=True, timeout=60)
 
-    assert done.stderr == "" and "Judge evidence by the policies" in done.stdout
+    assert done.stderr == "" and "Check a deployment against" in done.stdout

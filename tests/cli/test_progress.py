@@ -1,4 +1,4 @@
-"""The line that says that work goes on: for people only, and never in the way of a result."""
+"""The progress line appears only in a terminal, and never mixes with a result."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from supportable.cli import progress, terminal
 
 
 def test_nothing_is_drawn_in_the_first_second_and_nothing_stays(capsys, monkeypatch):
-    """What is quick says nothing; what takes longer has one line with its seconds, which is wiped before a report is printed."""
+    """Quick work shows nothing. Longer work shows one line with the elapsed time, which is erased before the report."""
     now = [100.0]
     monkeypatch.setattr(progress.time, "monotonic", lambda: now[0])
     line = progress.Line("supportable plan", lambda: 40)
@@ -27,5 +27,5 @@ def test_nothing_is_drawn_in_the_first_second_and_nothing_stays(capsys, monkeypa
 
 
 def test_a_script_sees_none_of_it(process):
-    """Where standard error is no terminal nothing is written there."""
+    """Nothing is written if standard error is not a terminal."""
     assert process("policy", "list").stderr == ""

@@ -1,4 +1,4 @@
-"""How things are shown: the user's file, `--color`, the width; never what is judged."""
+"""Display settings: the user's file, `--color` and the width. None of them changes an answer."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from supportable.cli.settings import Settings, settings_of
 from supportable.errors import UsageError
 
 
-def test_a_file_says_how_things_are_shown_and_where_cases_are(command, tmp_path):
-    """Colours, width, the whole report and the place of cases; an option and the environment say more than the file."""
+def test_the_file_sets_display_options_and_the_case_store(command, tmp_path):
+    """Options and the environment override the file."""
     file, store = tmp_path / "config.toml", tmp_path / "ours.sqlite"
     file.write_text(f'color = "always"\nwidth = 120\nfull = true\nstore = "{store}"\n')
     environment = {"SUPPORTABLE_CONFIG": str(file), "COLUMNS": ""}
@@ -24,25 +24,25 @@ def test_a_file_says_how_things_are_shown_and_where_cases_are(command, tmp_path)
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
-        ('as_of = "2026-01-01"', "`as_of` is no setting"),
-        ('packs = ["ours"]', "`packs` is no setting"),
+        ('as_of = "2026-01-01"', "`as_of` is not a setting"),
+        ('packs = ["ours"]', "`packs` is not a setting"),
         ('colour = "never"', "did you mean `color`"),
         ('color = "blue"', "`blue` is not a value of `color`"),
-        ('width = "wide"', "`width` is a whole number"),
-        ("width = 7", "`7` is not a width"),
-        ("color = never", "not TOML"),
+        ('width = "wide"', "`width` must be a whole number"),
+        ("width = 7", "`7` is not a valid width"),
+        ("color = never", "not valid TOML"),
     ],
 )
-def test_what_a_file_cannot_say_is_named(text, said):
-    """Days, documents and packs least of all: the same command gives everybody the same answer."""
+def test_an_invalid_setting_is_reported(text, message):
+    """Dates, documents and packs are refused too, so that the same command gives everyone the same answer."""
     with pytest.raises(UsageError) as caught:
         settings_of(text, "config.toml")
 
-    assert said in str(caught.value) and "config.toml" in str(caught.value)
+    assert message in str(caught.value) and "config.toml" in str(caught.value)
 
 
 def test_without_a_file_nothing_changes():
-    """An empty file is no file."""
+    """An empty file gives the defaults."""
     assert settings_of("", "config.toml") == Settings()

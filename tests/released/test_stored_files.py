@@ -1,4 +1,4 @@
-"""What a released version stored or took is read whole by this one. Each folder beside this file is named for the commit that made it."""
+"""Files that a released version wrote or accepted still open completely. Each folder here is named for the commit that wrote it."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-# What the clauses say about topics. Each rule counts only for a deployment that states its topic under `uses`.
+# Rules about topics. Each applies only to a deployment that lists its topic under `uses`.
 parts:
   - of: power-care.features
     example: {cluster: {service: powerha}}

@@ -1,7 +1,6 @@
-"""Arguments -> one call of a package -> text and exit code. Only the faces print, read the clock or look at the environment.
+"""The table of commands, dispatching, and the translation of errors into exit codes (docs/exit-codes.md).
 
-Exit codes: 0 the required level is met, 1 no verdict could be made, 2 wrong use, 3 nothing to judge, 10 the required level
-is not met, 11 undecided.
+Only the interfaces (`cli`, `serve`, `mcp`) print, read the clock or read the environment.
 """
 
 from __future__ import annotations
@@ -36,7 +35,7 @@ FORMATS = ("text", "json", "markdown", "html", "sarif", "junit")
 
 
 def run() -> NoReturn:
-    """The command itself: `main`, without the collections of garbage and the tearing down that would cost a fifth of a short run."""
+    """Run `main` and exit, avoiding the garbage collections and interpreter teardown that would take a fifth of a short run."""
     gc.set_threshold(200_000, 50, 50)
     # A stream that the caller closed is `None`; discard its output.
     sys.stdout = sys.stdout or Path(os.devnull).open("w")  # noqa: SIM115 - open as long as the process
@@ -52,7 +51,7 @@ def run() -> NoReturn:
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the command and return its exit code; nothing but a defect of ours gives a traceback."""
+    """Run the command and return its exit code. Only a bug produces a traceback."""
     given = list(sys.argv[1:] if arguments is None else arguments)
     try:
         code = _dispatch(given)
@@ -100,7 +99,7 @@ def _dispatch(given: list[str]) -> int:
 
 
 def spelled_out(given: Sequence[str]) -> list[str]:
-    """Return the words of a command line with the one that may be left out: `serve` alone is `serve start`."""
+    """Return a command line with its default subcommand added: `serve` alone means `serve start`."""
     starts = list(given[:1]) == ["serve"] and all(one.startswith("-") and one not in ("-h", "--help") for one in given[1:2])
     return ["serve", "start", *given[1:]] if starts else list(given)
 
@@ -119,7 +118,7 @@ _GROUPS = {
 
 
 def every_command() -> dict[tuple[str, ...], Command]:
-    """Return each command of the program by its words, those of groups included."""
+    """Return every command by its words, including the subcommands of groups."""
     found: dict[tuple[str, ...], Command] = {}
     for name, command in top_commands().items():
         if name in _GROUPS:
@@ -130,13 +129,13 @@ def every_command() -> dict[tuple[str, ...], Command]:
 
 
 def inside(name: str) -> Mapping[str, Command]:
-    """Return the commands of a group, none for what is no group."""
+    """Return the subcommands of a group, or none if `name` is not a group."""
     group: Mapping[str, Command] = import_module(f"supportable.cli.{name}").commands() if name in _GROUPS else {}
     return group
 
 
 def top_commands() -> dict[str, Command]:
-    """Return what can stand first after `supportable`."""
+    """Return the commands and groups that can follow `supportable`."""
     return {
         "ask": _in_module("ask", "answer a question in your own words"),
         "search": _in_module("search", "find the rules on a subject"),
@@ -165,7 +164,7 @@ def top_commands() -> dict[str, Command]:
 
 
 def _in_module(name: str, about: str, *, machine: bool = False) -> Command:
-    """Return the command whose `arguments` and `run` stand in the module of its name, which only that command imports."""
+    """Return a command whose `arguments` and `run` are in the module of its name, which is imported only when the command is used."""
     module = f"supportable.cli.{name}"
     return Command(
         about,
@@ -180,7 +179,7 @@ def _group(_options: argparse.Namespace) -> int:
 
 
 def exit_code(standing: str) -> int:
-    """Return the exit code for how a deployment stands."""
+    """Return the exit code for a deployment's status."""
     return {"met": MET, "not met": NOT_MET, "undecided": UNDECIDED, "nothing": NOTHING}[standing]
 
 
@@ -205,19 +204,17 @@ def _explain(options: argparse.Namespace) -> int:
     more = more if "." in clause else []
     if more or options.document or options.format != "text":
         given = f"`{more[0]}`" if more else "`--document`" if options.document else "`--format`"
-        raise UsageError(f"{given} cannot be used when explaining a rule", None, "for evidence, use `supportable explain --why-not full PATH...`")
+        raise UsageError(
+            f"{given} cannot be used when explaining a rule", None, "for evidence, use `supportable explain --why-not full PATH...`"
+        )
     print_report(explain(options.words, question_of(options), width()))
     return MET
 
 
 def _facts_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("paths", metavar="PATH", nargs="*", help="evidence, as for `check`")
-    parser.add_argument(
-        "--fields", action="store_true", help="list all fields instead, or those that match the given words"
-    )
-    parser.add_argument(
-        "--topics", action="store_true", help="list the topics for `uses` instead, or those that match the given words"
-    )
+    parser.add_argument("--fields", action="store_true", help="list all fields instead, or those that match the given words")
+    parser.add_argument("--topics", action="store_true", help="list the topics for `uses` instead, or those that match the given words")
     parser.add_argument("--why", metavar="FIELD", help="show where the value of a field (or `nodes`) comes from, or why it is unknown")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text or json (default: text)")
     vocabulary_argument(parser)

@@ -1,7 +1,6 @@
-"""Completion in shells: the scripts that ask for it, and what can follow the words that somebody has typed.
+"""Shell completion: a script for each shell, and the hidden command `complete` that the scripts call.
 
-In: a shell, or the words so far, the last of which may be unfinished. Out: a script; or one line for each word that can stand there, with
-a tab and what it is for. Where nothing is printed, the shell completes files.
+`complete` prints one candidate per line, with a tab and its description. If it prints nothing, the shell completes file names.
 """
 
 from __future__ import annotations
@@ -62,7 +61,7 @@ WHERE = {
     "powershell": "your profile: supportable completion powershell >> $PROFILE",
 }
 _LISTED = re.compile(r"(?:^|: )((?:[a-z][\w-]*(?: \(default\))?(?:, | or ))+[a-z][\w-]*)")
-"""Values as the help of an option lists them: `what to print: text, json, html (default: text)`."""
+"""The values that an option's help lists: `output format: text, json, html (default: text)`."""
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -79,7 +78,7 @@ def run(options: argparse.Namespace) -> int:
 
 
 def complete(given: Sequence[str]) -> int:
-    """Print what can follow; `--next` before the words says that a new one begins."""
+    """Print the candidates for the last word; a leading `--next` means that a new word starts."""
     words = list(given[given.index("--") + 1 :] if "--" in given else given)
     if "--next" in given[:1]:
         words.append("")
@@ -89,7 +88,7 @@ def complete(given: Sequence[str]) -> int:
 
 
 def following(words: Sequence[str]) -> list[tuple[str, str]]:
-    """Return the words that can stand in place of the last one, and what each is for.
+    """Return the candidates for the last word, with their descriptions.
 
     >>> following(["che"])
     [('check', "check a deployment against its vendors' support policies")]
@@ -116,7 +115,7 @@ def _possible(before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
 
 
 def _arguments(name: str, command: Command, before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
-    """Yield what can follow a command: the values of the option before, options, or names that only this program knows."""
+    """Yield the candidates after a command: values of the previous option, options, or identifiers such as rule ids."""
     options = parser_of("", command)._option_string_actions
     asked = options.get(before[-1]) if before else None
     if asked is not None and asked.nargs != 0:
@@ -134,7 +133,7 @@ def _arguments(name: str, command: Command, before: Sequence[str], last: str) ->
 
 
 def _values(option: argparse.Action) -> Sequence[str]:
-    """Return what an option takes, where that is a word of few."""
+    """Return the values of an option that has a fixed set of them."""
     from supportable.facts.fields import FIELDS
 
     if option.metavar in ("FIELD", "FIELD=VALUES"):

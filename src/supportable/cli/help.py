@@ -1,7 +1,6 @@
-"""`supportable help`: the options of a command, what there is about a word, and the manual page.
+"""`supportable help`: a command's options, a keyword search of commands, facts and rules, and the manual page.
 
-In: words. Out: text; `help check` is `check --help`. A word that is no command is looked for in commands, rules and fields. The manual page
-is escaped of the same tables, so it has every command.
+The manual page is generated from the table of commands, so it lists all of them.
 """
 
 from __future__ import annotations
@@ -49,7 +48,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(options: argparse.Namespace) -> int:
-    """Print the help; commands are shown by `commands.main`, which knows them."""
+    """Print the help. `commands.main` handles `help COMMAND` before this is called."""
     from supportable.cli.commands import main
 
     if options.man:
@@ -67,7 +66,7 @@ def run(options: argparse.Namespace) -> int:
 
 
 def about(words: list[str], width: int) -> str:
-    """Return the commands, facts and rules that speak of these words, empty where none does."""
+    """Return the commands, facts and rules that mention these words, or an empty string."""
     from supportable.authoring.clause_search import clauses_about
     from supportable.cli.commands import every_command
     from supportable.evidence.fields_report import fields_with
@@ -98,7 +97,7 @@ def about(words: list[str], width: int) -> str:
 
 
 def manual_page() -> str:
-    """Return the manual page, in the macros of man(7); the options of a command are what `supportable help COMMAND` shows."""
+    """Return the manual page in man(7) format. It leaves options to `supportable help COMMAND`."""
     from supportable.cli.commands import ABOUT, every_command
 
     sections = {
@@ -126,6 +125,6 @@ def manual_page() -> str:
 
 
 def _escaped(text: str) -> str:
-    """Return a text as troff takes it: backslashes, hyphens that are typed, and a line that begins like a macro."""
+    """Escape text for troff: backslashes, hyphens, and a first character that would start a macro."""
     escaped = text.replace("\\", r"\e").replace("-", r"\-")
     return rf"\&{escaped}" if escaped[:1] in (".", "'") else escaped

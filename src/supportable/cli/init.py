@@ -1,7 +1,7 @@
-"""`supportable init`: a deployment file to start from, for the system named or from evidence.
+"""`supportable init`: create a deployment file to fill in, from a description or from evidence.
 
-In: words, or paths. Out: the file, with what is known and the questions that matter there. Which ones matter depends on their answers, so
-they are asked as somebody with a system of today would answer them.
+The file holds the known facts and the relevant questions. Each question depends on earlier answers, so they are found by answering as the
+owner of a current, supported system would.
 """
 
 from __future__ import annotations
@@ -69,7 +69,7 @@ def run(options: argparse.Namespace) -> int:
 
 
 def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> list[NextQuestion]:
-    """Return the questions that matter one after the other, and put the answers that they were given into `examples`."""
+    """Return the relevant questions in order, and add the sample answers to `examples`."""
     asked: list[NextQuestion] = []
     answers: dict[str, Value | None] = {}
     advice = advisor.check(known, as_of=today())
@@ -88,7 +88,7 @@ def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> 
 
 
 def _likely(question: NextQuestion, examples: Mapping[str, Value]) -> Iterator[dict[str, Value | None]]:
-    """Yield answers to try: the example where there is one, an application without rules, else the first choices that state something."""
+    """Yield sample answers to try: the example or an application without rules first, then the first choices that state a fact."""
     stating = [one for one in question.choices if one.facts.get(question.field, "none") != "none"]
     wanted = examples.get(question.field, "other" if question.field == "workload.product" else None)
     for one in sorted(stating, key=lambda one: one.facts[question.field] != wanted)[:TRIED_MAX]:

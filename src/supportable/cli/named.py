@@ -1,4 +1,4 @@
-"""What people type for an issuer or a document -> its identifier, as the arguments of every command take it."""
+"""Argument types that turn the name of a vendor or document, as people type it, into its identifier."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def issuer(text: str) -> str:
 
 
 def document(text: str) -> str:
-    """Return the identifier of a document: an article of Microsoft's is `KB` and its number, an old one `Q` where the text says so.
+    """Return the identifier of a document. A bare article number becomes a `KB` number; an old `Q` number is left as it is.
 
     >>> document("kb 810986"), document("810986"), document("Q224971"), document("article-3069031")
     ('KB810986', 'KB810986', 'Q224971', 'article-3069031')

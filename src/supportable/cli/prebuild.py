@@ -1,7 +1,7 @@
-"""Fills the folder `prebuilt` of the package, so that the first run on a machine need not parse and compile the packs.
+"""Fills the package's `prebuilt` folder, so that the first run on a machine need not parse and compile the packs.
 
-The build runs this (`setup.py`). In a checkout, `python -m supportable.cli.prebuild` makes again what an edit has outdated; until then,
-what is outdated is passed over and made in the user's cache.
+The build runs this (`setup.py`). In a checkout, `python -m supportable.cli.prebuild` rebuilds the entries that an edit has outdated. Until
+then they are ignored and rebuilt in the user's cache.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from supportable.search.index import Index
 
 
 def prebuild() -> None:
-    """Make what is missing, for every day from the newest revision of a pack on. `SUPPORTABLE_CACHE` must name the folder."""
+    """Build the missing entries for every date from the newest pack revision on. `SUPPORTABLE_CACHE` must name the folder."""
     folders, cache = pack_folders(), Cache(PREBUILT)
     newest, days = max(map(revision_of, folders)), cache.calendar(folders)
     for as_of in (newest, *(day for day in days.as_of if day > newest)):
@@ -35,7 +35,7 @@ def prebuild() -> None:
 
 
 def main() -> int:
-    """Prebuild in a process that had the folder for its cache from the start, and whose sets have a fixed order."""
+    """Prebuild in a process that started with that folder as its cache, and with a fixed hash seed so that sets have a fixed order."""
     if cache_folder(os.environ) == PREBUILT:
         gc.disable()
         prebuild()

@@ -1,8 +1,4 @@
-"""A line on standard error that says that work goes on, for whoever sits at a terminal.
-
-In: what is done, and how far it has come where somebody knows. Out: nothing in the first second; then one line that is drawn again and
-again, and wiped before anything else is printed.
-"""
+"""A progress line on standard error. It appears after one second, is redrawn in place, and is erased before any other output."""
 
 from __future__ import annotations
 
@@ -13,7 +9,7 @@ from collections.abc import Callable
 
 
 class Line:
-    """The line of one run; `width` says how long it may be."""
+    """The progress line of one run; `width` returns its maximum length."""
 
     def __init__(self, text: str, width: Callable[[], int]) -> None:
         self._text = text
@@ -24,20 +20,20 @@ class Line:
         threading.Thread(target=self._tick, daemon=True).start()
 
     def show(self, text: str) -> None:
-        """Say how far it has come."""
+        """Replace the text of the line."""
         with self._lock:
             self._text = text
             self._draw()
 
     def say(self, sentence: str) -> None:
-        """Print a line that stays, above this one."""
+        """Print a permanent line above the progress line."""
         with self._lock:
             self._wipe()
             sys.stderr.write(f"{sentence}\n")
             self._draw()
 
     def end(self) -> None:
-        """Wipe the line; it is not drawn again."""
+        """Erase the line and stop drawing it."""
         with self._lock:
             if not self._over.is_set():
                 self._over.set()

@@ -1,7 +1,6 @@
-"""The file in which a user says how things are shown and where cases are kept.
+"""The user's TOML settings file: display options and the location of the case store.
 
-In: the environment, and a TOML file that may not be there. Out: `Settings`. What is judged (days, documents, packs) is never taken from a
-file that nobody looks at: the same command has to give the same answer to everybody.
+Dates, documents and packs are never settings, so that the same command gives everyone the same answer.
 """
 
 from __future__ import annotations
@@ -22,7 +21,9 @@ _COMMAND_LINE_ONLY = ("as_of", "as-of", "known", "document", "documents", "pack"
 
 
 class Settings(NamedTuple):
-    """`color` is auto, always or never; `width` in columns, 0 for that of the terminal; `full` for the whole report; `store` for cases."""
+    """`color` is auto, always or never; `width` is in columns, 0 for the terminal's; `full` selects the full report; `store` holds
+    cases.
+    """
 
     color: str = "auto"
     width: int = 0
@@ -31,7 +32,7 @@ class Settings(NamedTuple):
 
 
 def settings_file(environment: Mapping[str, str]) -> Path | None:
-    """Return where the file is looked for, `None` where `SUPPORTABLE_CONFIG` is empty or there is no home.
+    """Return the path of the file, or `None` if `SUPPORTABLE_CONFIG` is empty or there is no home folder.
 
     >>> str(settings_file({"HOME": "/home/ann"}))
     '/home/ann/.config/supportable/config.toml'
@@ -45,7 +46,7 @@ def settings_file(environment: Mapping[str, str]) -> Path | None:
 
 @cache
 def settings() -> Settings:
-    """Return what the user's file says; raise `UsageError` for what it must not or cannot say."""
+    """Return the user's settings; raise `UsageError` if the file is unreadable or invalid."""
     path = settings_file(os.environ)
     try:
         text = path.read_text("utf-8") if path is not None else ""
@@ -58,7 +59,7 @@ def settings() -> Settings:
 
 
 def settings_of(text: str, file: str) -> Settings:
-    """Return what the text of a file says.
+    """Parse the text of a settings file.
 
     >>> settings_of('color = "never"', "config.toml").color
     'never'
@@ -77,7 +78,9 @@ def settings_of(text: str, file: str) -> Settings:
             raise UsageError(f"`{name}` is not a setting", Place(file), hint)
         if name not in known:
             near = nearest(name, known)
-            raise UsageError(f"`{name}` is not a setting", Place(file), f"did you mean `{near}`?" if near else f"settings: {', '.join(known)}")
+            raise UsageError(
+                f"`{name}` is not a setting", Place(file), f"did you mean `{near}`?" if near else f"settings: {', '.join(known)}"
+            )
         if type(value) is not type(known[name]):
             kind = {str: "a quoted string", int: "a whole number", bool: "true or false"}[type(known[name])]
             raise UsageError(f"`{name}` must be {kind}", Place(file))

@@ -1,6 +1,6 @@
-"""What every face of the command shares: exit codes, the width and colours of the terminal, and how a choice is refused.
+"""What all commands share: exit codes, argument parsing, terminal width and colours, and progress output.
 
-In: what the environment says of the terminal. Out: text on standard output. Imported by every run, so nothing heavy is imported here.
+Every run imports this module, so it must import nothing slow.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ MET, FAILED, WRONG_USE, NOTHING, NOT_MET, UNDECIDED = 0, 1, 2, 3, 10, 11
 
 
 class Parser(argparse.ArgumentParser):
-    """An argument parser whose mistakes are `UsageError`."""
+    """An argument parser that raises `UsageError` instead of exiting."""
 
     def _get_formatter(self) -> argparse.HelpFormatter:
         # argparse would import `shutil` to ask for the width, for every argument that is added.
@@ -35,7 +35,7 @@ class Parser(argparse.ArgumentParser):
     _mixing = False
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
-        """Read arguments; where the command says so, what is said in free words may stand last, after the options."""
+        """Parse arguments. If the command sets `words_last`, free text may follow the options."""
         if self._mixing or not self.get_default("words_last"):
             return super().parse_known_args(args, namespace)
         # `parse_known_intermixed_args` calls this method again, twice.
@@ -46,12 +46,12 @@ class Parser(argparse.ArgumentParser):
             self._mixing = False
 
     def error(self, message: str) -> NoReturn:
-        """Refuse what was given."""
+        """Raise `UsageError`."""
         raise UsageError(message[:1].lower() + message[1:], None, f"`{self.prog} --help` shows the usage")
 
 
 class Command(NamedTuple):
-    """One word of the command: what it does in a line, its arguments, and what runs; `machine` where a machine reads what it prints."""
+    """A command: its one-line help, a function that adds its arguments, and one that runs it. `machine` if a program reads its output."""
 
     help: str
     arguments: Callable[[argparse.ArgumentParser], None]
@@ -64,7 +64,7 @@ def no_arguments(_parser: argparse.ArgumentParser) -> None:
 
 
 def choose(program: str, about: str, commands: Mapping[str, Command], given: Sequence[str]) -> int:
-    """Run the command that the first word names, and return its exit code; without a word, show what there is."""
+    """Run the command that the first word names, and return its exit code. Without a word, list the commands."""
     if given and given[0] in commands:
         command = commands[given[0]]
         options = parser_of(f"{program} {given[0]}", command).parse_args(given[1:])
@@ -103,14 +103,14 @@ def parser_of(program: str, command: Command) -> Parser:
 
 
 _display: dict[str, str] = {"color": ""}
-"""What the arguments of this run say of how things are shown."""
+"""The display options given on this run's command line."""
 _lines: list[Line] = []
-"""The line that says that work goes on, where there is one."""
+"""The progress line, if one is shown."""
 
 
 @contextmanager
 def _progress_shown(doing: str) -> Iterator[None]:
-    """Say that work goes on, where somebody sits at a terminal and it takes more than a second."""
+    """Show a progress line if standard error is a terminal and the work takes more than a second."""
     if not sys.stderr.isatty():
         yield
         return
@@ -125,13 +125,13 @@ def _progress_shown(doing: str) -> Iterator[None]:
 
 
 def progress(text: str) -> None:
-    """Say how far the work has come."""
+    """Update the progress line."""
     for line in _lines:
         line.show(text)
 
 
 def remark(sentence: str) -> None:
-    """Write a sentence to standard error that stays there."""
+    """Print a permanent line to standard error."""
     for line in _lines:
         line.say(sentence)
     if not _lines:
@@ -139,13 +139,13 @@ def remark(sentence: str) -> None:
 
 
 def hush() -> None:
-    """Wipe the line that says that work goes on: something else is shown now."""
+    """Remove the progress line before other output."""
     while _lines:
         _lines.pop().end()
 
 
 def hear(prompt: str) -> str:
-    """Return the line that somebody types."""
+    """Prompt for a line of input."""
     hush()
     return input(prompt)
 
@@ -156,7 +156,7 @@ def today() -> str:
 
 
 def day(text: str) -> str:
-    """Return an ISO date; raise `UsageError` for what is none."""
+    """Return a date in ISO format; raise `UsageError` if the text is not a date."""
     # Imported here because most runs are for today, and the command must start fast.
     from datetime import date
 
@@ -167,13 +167,13 @@ def day(text: str) -> str:
 
 
 def one_of(text: str, known: Sequence[str], what: str) -> None:
-    """Refuse a word that is not one of the known ones, with the nearest."""
+    """Raise `UsageError`, suggesting the closest choice, unless `text` is in `known`."""
     if text not in known:
         raise unknown_word(text, known, what)
 
 
 def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
-    """Return the format and the path that FILE or FORMAT:FILE names; `by_suffix` has the format of each ending."""
+    """Return the format and path of FILE or FORMAT:FILE; `by_suffix` maps extensions to formats."""
     form, colon, name = text.partition(":")
     if colon and form in by_suffix.values():
         return form, Path(name)
@@ -185,7 +185,7 @@ def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
 
 
 def width() -> int:
-    """Return how wide a text may be: as COLUMNS says, then the user's settings, else the terminal; between 40 and 100 columns of these."""
+    """Return the text width: from COLUMNS, else the settings, else the terminal. COLUMNS and the terminal are limited to 40 to 100."""
     # `shutil.get_terminal_size` does the same, but importing it costs 2 ms of every start.
     try:
         columns = int(os.environ.get("COLUMNS") or 0)
@@ -198,7 +198,7 @@ def width() -> int:
 
 
 def colour() -> bool:
-    """Return whether the text may be coloured: as `--color` says, then NO_COLOR, then the user's settings, then by the terminal."""
+    """Return whether to use colours: by `--color`, else NO_COLOR, else the settings, else the terminal."""
     when = _display["color"] or ("never" if os.environ.get("NO_COLOR") else settings().color)
     if when != "auto":
         return when == "always"

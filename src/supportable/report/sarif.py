@@ -277,9 +277,8 @@ def _describe(finding: Finding) -> str:
     sentences = [f"{state[0].upper()}{state[1:]}: {subject_of(finding)}"]
     if clause.caps is not None and finding.outcome in ("false", "unknown") and not finding.harmless:
         tier = finding.pack.tier(clause.caps)
-        sentences.append(
-            f"{'Support level:' if finding.outcome == 'false' else 'Support level if it fails:'} {tier.level.word} ({tier.label})."
-        )
+        condition = "" if finding.outcome == "false" else " if it fails"
+        sentences.append(f"Support level{condition}: {tier.level.word} ({tier.label}).")
     if finding.error:
         sentences.append(f"The rule could not be evaluated: {finding.error}.")
     rows = rows_beside(finding) if clause.kind == "requirement" else ()
