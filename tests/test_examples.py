@@ -94,49 +94,49 @@ def place(tmp_path, monkeypatch) -> Path:
 def test_every_command_and_option_that_is_named_exists():
     """Wherever a page writes `supportable ...`, the command is there, with each of its options."""
     wrong = []
-    for one in TYPED:
-        path = next((path for path in COMMANDS if tuple(spelled_out(one.words)[: len(path)]) == path), None)
+    for typed in TYPED:
+        path = next((path for path in COMMANDS if tuple(spelled_out(typed.words)[: len(path)]) == path), None)
         if path is None:
-            wrong += [str(one)] if one.words[0] not in GROUPS or len(one.words) > 1 else []
+            wrong += [str(typed)] if typed.words[0] not in GROUPS or len(typed.words) > 1 else []
             continue
         options = parser_of("", COMMANDS[path])._option_string_actions
-        wrong += [f"{one}: {word}" for word in one.words if re.match(r"--?\w", word) and word.partition("=")[0] not in options]
+        wrong += [f"{typed}: {word}" for word in typed.words if re.match(r"--?\w", word) and word.partition("=")[0] not in options]
 
     assert wrong == []
     assert len(TYPED) > 100
 
 
-def is_run(one: Typed) -> bool:
+def is_run(typed: Typed) -> bool:
     """Whether a command can be run here: an example, not a mention in a sentence."""
-    return one.is_example and not any(re.search(words, " ".join(one.words)) for words in ELSEWHERE)
+    return typed.is_example and not any(re.search(words, " ".join(typed.words)) for words in ELSEWHERE)
 
 
-@pytest.mark.parametrize("page", sorted({one.page for one in TYPED if is_run(one)}))
+@pytest.mark.parametrize("page", sorted({typed.page for typed in TYPED if is_run(typed)}))
 def test_the_examples_of_a_page_run(page, place):
     """The commands of a page run in order, in one folder, without an error or incorrect usage."""
     failed = []
     if page in ("packet.md", "reproduction.md"):
         run(["case", "open", "bundle", "--issue", "It does not start", "--as-of", "2009-06-30"])
-    for one in dict.fromkeys(one for one in TYPED if one.page == page and is_run(one)):
-        words = [STANDS_FOR.get(word, word) for word in one.words]
+    for example in dict.fromkeys(typed for typed in TYPED if typed.page == page and is_run(typed)):
+        words = [STANDS_FOR.get(word, word) for word in example.words]
         words = [name for word in words for name in (sorted(map(str, Path().glob(word))) if "*" in word else [word])]
         for output in (words[number + 1] for number, word in enumerate(words) if word == "-o"):
             if Path(output).is_file():
                 Path(output).unlink()
         code, _, errors = run(words)
-        failed += [f"{one}: {errors}"] if code in (1, 2) else []
+        failed += [f"{example}: {errors}"] if code in (1, 2) else []
 
     assert failed == []
 
 
 def test_each_reason_not_to_run_an_example_is_needed():
     """`ELSEWHERE` has no entry that matches no example."""
-    written = [" ".join(one.words) for one in TYPED]
+    written = [" ".join(typed.words) for typed in TYPED]
 
     assert [words for words in ELSEWHERE if not any(re.search(words, line) for line in written)] == []
 
 
-@pytest.mark.parametrize("shown", TRANSCRIPTS, ids=lambda one: f"{one.page}: {one.typed[:40]}")
+@pytest.mark.parametrize("shown", TRANSCRIPTS, ids=lambda transcript: f"{transcript.page}: {transcript.typed[:40]}")
 def test_a_transcript_is_what_the_command_prints(shown: Transcript, monkeypatch):
     """The command names its dates and prints the text below it; `...` stands for lines that were left out."""
     monkeypatch.chdir(ROOT)
@@ -152,4 +152,4 @@ def test_output_is_shown_in_transcripts_only():
     pages = [page for page in PAGES if page.name != "README.md"]
     plain = [(page.name, line) for page in pages for kind, text in blocks(page) if not kind for line in text.splitlines() if line.strip()]
 
-    assert [one for one in plain if not re.match(r"supportable |mkdir |git |cd |powershell.exe | +(\[?--)", one[1])] == []
+    assert [entry for entry in plain if not re.match(r"supportable |mkdir |git |cd |powershell.exe | +(\[?--)", entry[1])] == []

@@ -71,8 +71,8 @@ def main() -> None:
             sys.stderr.write(f"{case['id']}: Zammad has no ticket {case['ticket']}\n")
             continue
         text = note(call("SUPPORTABLE", f"/api/v1/local/cases/{quote(case['id'], safe='')}/next"))
-        earlier = [one for one in call("ZAMMAD", f"/api/v1/ticket_articles/by_ticket/{ticket}") if one["subject"] == subject]
-        if not earlier or max(earlier, key=lambda one: one["id"])["body"] != text:
+        earlier = [article for article in call("ZAMMAD", f"/api/v1/ticket_articles/by_ticket/{ticket}") if article["subject"] == subject]
+        if not earlier or max(earlier, key=lambda article: article["id"])["body"] != text:
             article = {"subject": subject, "body": text, "content_type": "text/plain", "type": "note", "internal": True, "sender": "Agent"}
             call("ZAMMAD", "/api/v1/ticket_articles", {"ticket_id": ticket, **article})
 

@@ -66,7 +66,7 @@ def test_several_outputs_at_once(command, file, tmp_path):
 
     assert run.stdout == (tmp_path / "v.json").read_text()
     assert "limited support" in (tmp_path / "v.out").read_text()
-    assert sorted(one.name for one in tmp_path.iterdir()) == ["d.yaml", "v.json", "v.out"]
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["d.yaml", "v.json", "v.out"]
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_incorrect_usage_gets_a_message_and_a_hint(arguments, code, parts, comma
     assert run.returncode == code
     assert all(part in run.stderr + run.stdout for part in parts)
     assert "Traceback" not in run.stderr
-    assert sorted(one.name for one in tmp_path.iterdir()) == ["d.yaml"]
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["d.yaml"]
 
 
 def test_a_mistake_in_a_deployment_file_is_reported_with_its_location(command, file):
@@ -171,7 +171,7 @@ def test_dates_decide_which_documents_apply(command, file):
 
     assert run.returncode == 3
     assert answer["verdicts"][0]["applies"] is False
-    assert any("published" in one["reason"] for one in answer["not_judged"])
+    assert any("published" in entry["reason"] for entry in answer["not_judged"])
 
 
 @pytest.mark.parametrize(
@@ -222,12 +222,12 @@ def test_files_named_one_by_one_are_one_deployment(command):
 
     bundle = Path(__file__).parents[2] / "examples" / "contoso-mail"
     files = sorted(path for path in bundle.rglob("*") if path.is_file())
-    one, several = (command("check", *paths, "--as-of", "2009-06-30", "--format", "json") for paths in ([bundle], files))
+    bundled, several = (command("check", *paths, "--as-of", "2009-06-30", "--format", "json") for paths in ([bundle], files))
 
-    assert one.returncode == several.returncode == 10  # not decided, but `full` is out of reach either way
+    assert bundled.returncode == several.returncode == 10  # not decided, but `full` is out of reach either way
     levels = [
-        {each["issuer"]: (each["worst"], each["best"], each["deciding"]) for each in json.loads(run.stdout)["verdicts"]}
-        for run in (one, several)
+        {verdict["issuer"]: (verdict["worst"], verdict["best"], verdict["deciding"]) for verdict in json.loads(run.stdout)["verdicts"]}
+        for run in (bundled, several)
     ]
     assert levels[0] == levels[1] and "nodes.domain_role" in levels[0]["microsoft"][2]
 

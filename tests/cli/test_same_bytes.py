@@ -28,7 +28,7 @@ def test_every_command_gives_the_same_bytes_in_two_processes(tmp_path_factory):
         files = (path for path in folder.rglob("*") if path.is_file() and path.name != "results" and path.suffix != ".sqlite")
         written.append({str(path.relative_to(folder)): path.read_bytes() for path in files})
 
-    assert [" ".join(line) for line, one, other in zip(lines, *found, strict=True) if one != other] == []
+    assert [" ".join(line) for line, first, other in zip(lines, *found, strict=True) if first != other] == []
     assert [name for name in written[0] | written[1] if written[0].get(name) != written[1].get(name)] == []
     # Each did its work: mistakes and failures would be the same twice, too.
     assert [(" ".join(line), err) for line, (code, out, err) in zip(lines, found[0], strict=True) if code in (1, 2) or not out] == []
@@ -44,7 +44,7 @@ def test_no_command_is_forgotten(capsys):
         return [line.split()[0] for line in listed.splitlines()]
 
     groups = ("policy", "waiver", "case", "reproduce", "fleet")
-    every = {f"{one} {two}" for one in groups for two in commands(one)} | set(commands()) - set(groups)
+    every = {f"{group} {name}" for group in groups for name in commands(group)} | set(commands()) - set(groups)
     words = [line[line[0] == "solver" :] for line in command_lines()]
 
     assert every - {" ".join(line[: 1 + (line[0] in groups)]) for line in words} == set(ELSEWHERE)

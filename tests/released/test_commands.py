@@ -33,10 +33,10 @@ class Parsed(BaseException):
 def arguments_of(synopsis: str) -> list[Argument]:
     """Return the arguments that a line of `commands.txt` shows."""
     found = []
-    for one in ARGUMENT.finditer(synopsis):
-        names = tuple((one["option"] or "").split("|"))
-        taken = ("1",) if one["value"] or one["place"] else ()
-        found.append(Argument(names, taken, optional=bool(one["optional"]), many=bool(one["many"])))
+    for match in ARGUMENT.finditer(synopsis):
+        names = tuple((match["option"] or "").split("|"))
+        taken = ("1",) if match["value"] or match["place"] else ()
+        found.append(Argument(names, taken, optional=bool(match["optional"]), many=bool(match["many"])))
     return found
 
 
@@ -51,15 +51,15 @@ def test_a_command_takes_what_it_took(line, monkeypatch):
     monkeypatch.setattr(argparse.ArgumentParser, "parse_args", parse)
     command = re.split(r" [\[A-Z-]", line)[0]
     arguments = arguments_of(line.removeprefix(command).strip())
-    must = [word for one in arguments if not one.optional for word in (*filter(None, one.names[-1:]), *one.taken)]
-    for one in arguments:
-        for name in one.names:
-            again = 1 + one.many
+    must = [word for argument in arguments if not argument.optional for word in (*filter(None, argument.names[-1:]), *argument.taken)]
+    for argument in arguments:
+        for name in argument.names:
+            again = 1 + argument.many
             # What stands by its place goes first: an option between two places would part them.
-            added = [word for _ in range(again) for word in (*filter(None, [name]), *one.taken)] if one.optional else []
+            added = [word for _ in range(again) for word in (*filter(None, [name]), *argument.taken)] if argument.optional else []
             with pytest.raises(Parsed) as parsed:
                 main([*command.split(), *(added if not name else []), *must, *(added if name else [])])
-            if one.many and one.optional and name:
+            if argument.many and argument.optional and name:
                 assert ["1"] * again in vars(parsed.value.args[0]).values()
     if not arguments:
         with pytest.raises(Parsed):

@@ -50,17 +50,17 @@ def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_pa
             del reading["changes"], reading["can_be_undone"]  # added since
         assert now == then
         listed = console.api.get("/systems").json()["items"]
-        assert [one["as_of"] for one in listed] == [DAY] * 7 and console.api.get("/changes").json()["items"] == []
+        assert [system["as_of"] for system in listed] == [DAY] * 7 and console.api.get("/changes").json()["items"] == []
 
     renewal = Renewal(folder, Advisor(), lambda: Question(as_of="2027-01-13", known="2027-01-13", cache=CACHE))
     renewal.start()
-    while [one for one in renewal.pending("local", wait_s=60) if not one.problems]:
+    while [job for job in renewal.pending("local", wait_s=60) if not job.problems]:
         time.sleep(0.05)
     renewal.stop()
 
     with open_database(folder.database) as database:
-        assert [one.day for one in systems(database, Selection("local"))] == ["2027-01-13"] * 7
-        found = {one.name: (one.kind, one.cause) for one in changes.changes(database, Selection("local"), limit=9)}
+        assert [system.day for system in systems(database, Selection("local"))] == ["2027-01-13"] * 7
+        found = {change.name: (change.kind, change.cause) for change in changes.changes(database, Selection("local"), limit=9)}
     assert found["asked"] == found["sql-a"] == ("worse", "day") and "files" not in found
 
 

@@ -19,6 +19,6 @@ def test_the_backup_is_restored_whole_and_goes_on(command, tmp_path):
     with Console(tmp_path / "data", day="2026-12-19") as console:
         assert as_far_as({path: console.api.get(path).json() for path in then}, then) == then
         assert console.api.get("/cases/mail-1").json()["events"] == events
-        assert {console.api.get(f"/deployments/{one}").json()["answer"]["status"] for one in ("files", "asked")} == {"not-supported"}
+        assert {console.api.get(f"/deployments/{name}").json()["answer"]["status"] for name in ("files", "asked")} == {"not-supported"}
         assert len(console.ready("/fleets/inventory/answers.csv").text.splitlines()) == 1 + 5
         console.enter("mail-1", kind="note", text="still there").raise_for_status()

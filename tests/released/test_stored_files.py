@@ -83,7 +83,7 @@ def test_a_store_in_postgresql_is_read_whole_and_goes_on(ask, server):
     with psycopg.connect(url, autocommit=True) as connection:
         connection.execute(Path("cases.postgresql.sql").read_bytes())
 
-    assert {one["id"] for one in ask("case", "list", "--store", url)["cases"]} == {"contoso-mail-1", "counter"}
+    assert {case["id"] for case in ask("case", "list", "--store", url)["cases"]} == {"contoso-mail-1", "counter"}
     check_case(ask, url, "contoso-mail-1", "postgresql")
 
 
@@ -157,7 +157,9 @@ def test_a_fleet_in_the_normal_form_is_judged(ask):
     """An inventory that was normalised then is judged like the inventory itself."""
     pytest.importorskip("pyarrow")
     asked = ("--document", "KB810986", "--as-of", "2009-06-30")
-    stored, fresh = (ask("fleet", "check", *one, *asked) for one in (("normal.parquet",), ("inventory.csv", "--mapping", "mapping.yaml")))
+    stored, fresh = (
+        ask("fleet", "check", *source, *asked) for source in (("normal.parquet",), ("inventory.csv", "--mapping", "mapping.yaml"))
+    )
 
     assert stored["issuers"] == fresh["issuers"]
 

@@ -100,7 +100,7 @@ def _dispatch(given: list[str]) -> int:
 
 def spelled_out(given: Sequence[str]) -> list[str]:
     """Return a command line with its default subcommand added: `serve` alone means `serve start`."""
-    starts = list(given[:1]) == ["serve"] and all(one.startswith("-") and one not in ("-h", "--help") for one in given[1:2])
+    starts = list(given[:1]) == ["serve"] and all(word.startswith("-") and word not in ("-h", "--help") for word in given[1:2])
     return ["serve", "start", *given[1:]] if starts else list(given)
 
 
@@ -122,7 +122,7 @@ def every_command() -> dict[tuple[str, ...], Command]:
     found: dict[tuple[str, ...], Command] = {}
     for name, command in top_commands().items():
         if name in _GROUPS:
-            found |= {(name, one): below for one, below in inside(name).items()}
+            found |= {(name, word): subcommand for word, subcommand in inside(name).items()}
         else:
             found[(name,)] = command
     return found

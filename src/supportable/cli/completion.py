@@ -111,7 +111,7 @@ def _possible(before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
         if not commands:
             yield from _arguments(word, command, before[number + 1 :], last)
             return
-    yield from ((name, one.help) for name, one in commands.items())
+    yield from ((name, command.help) for name, command in commands.items())
 
 
 def _arguments(name: str, command: Command, before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
@@ -121,7 +121,7 @@ def _arguments(name: str, command: Command, before: Sequence[str], last: str) ->
     if asked is not None and asked.nargs != 0:
         yield from ((value, "") for value in _values(asked))
     elif last.startswith("-"):
-        yield from ((option, one.help or "") for option, one in options.items() if option.startswith("--"))
+        yield from ((option, action.help or "") for option, action in options.items() if option.startswith("--"))
     elif name == "explain":
         yield from _clauses()
     elif name == "facts" and "--topics" in before:

@@ -71,16 +71,16 @@ def about(words: list[str], width: int) -> str:
     from supportable.cli.commands import every_command
     from supportable.evidence.fields_report import fields_with
 
-    commands = [(" ".join(("supportable", *path)), one.help) for path, one in every_command().items()]
+    commands = [(" ".join(("supportable", *path)), command.help) for path, command in every_command().items()]
     try:
-        fields = [(one.name, one.meaning) for one in fields_with(words)]
+        fields = [(field.name, field.meaning) for field in fields_with(words)]
     except UsageError:
         fields = []
-    clauses = [(one.clause.id, one.clause.says) for one in clauses_about(packs_today(), words)]
+    clauses = [(match.clause.id, match.clause.says) for match in clauses_about(packs_today(), words)]
     text = " ".join(words)
     groups = {
         "Commands": (
-            [one for one in commands if all(word.casefold() in " ".join(one).casefold() for word in words)],
+            [command for command in commands if all(word.casefold() in " ".join(command).casefold() for word in words)],
             "supportable help {}",
         ),
         "Facts": (fields, f"supportable facts --fields {text}"),
@@ -101,7 +101,9 @@ def manual_page() -> str:
     from supportable.cli.commands import ABOUT, every_command
 
     sections = {
-        "COMMANDS": {f"supportable {' '.join(path)}": f"{one.help[:1].upper()}{one.help[1:]}." for path, one in every_command().items()},
+        "COMMANDS": {
+            f"supportable {' '.join(path)}": f"{command.help[:1].upper()}{command.help[1:]}." for path, command in every_command().items()
+        },
         "EXAMPLES": EXAMPLES,
         "EXIT STATUS": EXIT_CODES,
         "ENVIRONMENT": ENVIRONMENT,

@@ -43,7 +43,7 @@ def run(options: argparse.Namespace) -> int:
 
     words = " ".join(options.words)
     examples: dict[str, Value] = {}
-    if all(Path(one).exists() for one in options.words):
+    if all(Path(word).exists() for word in options.words):
         reading = read_evidence(options.words)
     else:
         system = parse(words).systems[0]
@@ -58,7 +58,7 @@ def run(options: argparse.Namespace) -> int:
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
         raise UsageError(f"`{target}` already exists", None, "specify another file, or remove it first")
-    asked = [Asked(one.text, (one.field,), "") for one in _questions(Advisor(), reading, examples)]
+    asked = [Asked(question.text, (question.field,), "") for question in _questions(Advisor(), reading, examples)]
     text = start_file(known, asked, str(target or "FILE"), examples)
     if target is None:
         print_report(text)
@@ -89,7 +89,7 @@ def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> 
 
 def _likely(question: NextQuestion, examples: Mapping[str, Value]) -> Iterator[dict[str, Value | None]]:
     """Yield sample answers to try: the example or an application without rules first, then the first choices that state a fact."""
-    stating = [one for one in question.choices if one.facts.get(question.field, "none") != "none"]
+    stating = [choice for choice in question.choices if choice.facts.get(question.field, "none") != "none"]
     wanted = examples.get(question.field, "other" if question.field == "workload.product" else None)
-    for one in sorted(stating, key=lambda one: one.facts[question.field] != wanted)[:TRIED_MAX]:
-        yield question.read(one.text)
+    for choice in sorted(stating, key=lambda choice: choice.facts[question.field] != wanted)[:TRIED_MAX]:
+        yield question.read(choice.text)

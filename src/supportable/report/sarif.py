@@ -129,8 +129,8 @@ def _log(run: Mapping[str, Any]) -> str:
 def _of_clauses(judgement: Judgement, where: _Locations, *, full: bool) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
     """Return the rules and results of the strict verdicts."""
     every = [(verdict, finding) for verdict in judgement.verdicts for finding in verdict.findings if finding.clause.kind in JUDGED]
-    waived = {one.waiver.clause for one in judgement.waivers if one.counts}
-    findings = [one for one in every if full or (_kind(one[1]) in ("fail", "open") and one[1].clause.id not in waived)]
+    waived = {status.waiver.clause for status in judgement.waivers if status.counts}
+    findings = [pair for pair in every if full or (_kind(pair[1]) in ("fail", "open") and pair[1].clause.id not in waived)]
     results = [_result(judgement, verdict, finding, index, where) for index, (verdict, finding) in enumerate(findings)]
     return [_rule(finding.clause, finding.pack) for _, finding in findings], results
 
@@ -195,7 +195,7 @@ def _driver(rules: list[dict[str, Any]]) -> dict[str, Any]:
     except PackageNotFoundError:
         pass
     driver["rules"] = rules
-    driver["notifications"] = [{"id": one, "shortDescription": _message(text)} for one, text in _NOTIFICATIONS]
+    driver["notifications"] = [{"id": name, "shortDescription": _message(text)} for name, text in _NOTIFICATIONS]
     return driver
 
 
@@ -246,7 +246,9 @@ def _result(judgement: Judgement, verdict: Verdict, finding: Finding, index: int
     }
     if judgement.waivers:
         # SARIF 3.27.23: where one result says whether it is suppressed, all do.
-        result["suppressions"] = [_suppression(one) for one in judgement.waivers if one.counts and one.waiver.clause == finding.clause.id]
+        result["suppressions"] = [
+            _suppression(status) for status in judgement.waivers if status.counts and status.waiver.clause == finding.clause.id
+        ]
     return result | _located(_reads(finding), where)
 
 
@@ -258,7 +260,7 @@ def _fingerprints(where: _Locations, within: tuple[str, ...], rule: str) -> dict
 def _located(reads: Iterable[Read], where: _Locations) -> dict[str, Any]:
     # SARIF: more than one location only when all must change at once; the others are related.
     locations = [*_locations(reads, where)][:LOCATIONS_MAX]
-    related = [{"id": number, **one} for number, one in enumerate(locations[1:], 1)]
+    related = [{"id": number, **location} for number, location in enumerate(locations[1:], 1)]
     return {key: places for key, places in (("locations", locations[:1]), ("relatedLocations", related)) if places}
 
 
@@ -326,9 +328,11 @@ def _notifications(judgement: Judgement, where: _Locations, standing: str) -> It
             **_notification("unread-file", "warning", f"Not read: {unread.file}: {unread.reason}"),
             "locations": [{"physicalLocation": {"artifactLocation": where.artifact(unread.file)}}],
         }
-    for one in judgement.waivers:
-        if not one.counts:
-            yield _notification("not-judged", "note", f"Waiver {one.waiver.reference} for {one.waiver.clause} does not count: {one.why}")
+    for status in judgement.waivers:
+        if not status.counts:
+            yield _notification(
+                "not-judged", "note", f"Waiver {status.waiver.reference} for {status.waiver.clause} does not count: {status.why}"
+            )
     for what, reason in not_judged(judgement):
         yield _notification("not-judged", "note", f"Not checked: {what}: {reason}")
     for verdict in judgement.verdicts:
@@ -339,7 +343,7 @@ def _notifications(judgement: Judgement, where: _Locations, standing: str) -> It
 
 
 def _notification(name: str, level: str, text: str) -> dict[str, Any]:
-    index = [one for one, _ in _NOTIFICATIONS].index(name)
+    index = [known for known, _ in _NOTIFICATIONS].index(name)
     return {"descriptor": {"id": name, "index": index}, "level": level, "message": _message(text)}
 
 
