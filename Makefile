@@ -55,12 +55,11 @@ bench: $(VENV)/.bench prebuilt
 	@$(BIN)/python bench/real_pack.py
 
 release: $(VENV)/.release
-	@# The time of the commit, so that the same commit gives the same files.
+	@# The commit's time and a fixed umask make the files reproducible.
 	@rm -rf build dist
-	@export SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct 2>/dev/null || echo 315532800) PIP_CONSTRAINT=$(CURDIR)/constraints.txt; \
+	@umask 022; export SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct 2>/dev/null || echo 315532800) PIP_CONSTRAINT=$(CURDIR)/constraints.txt; \
 	  $(BIN)/python -m build --wheel >/dev/null && \
-	  $(BIN)/shiv --reproducible --console-script supportable --python "/usr/bin/env python3" --output-file dist/supportable.pyz \
-	    --quiet dist/*.whl
+	  $(BIN)/python .ci/single_file.py
 	@cd dist && ../$(BIN)/python ../.ci/checksums.py *.whl *.pyz > SHA256SUMS
 	@rm -rf build; ls -l dist; cat dist/SHA256SUMS
 

@@ -37,7 +37,7 @@ def file(tmp_path):
 
 
 def test_exit_codes_tell_the_answer(process, file):
-    """0 met, 10 not met, 11 undecided, 3 nothing to judge, whatever the format."""
+    """0 met, 10 not met, 11 undecided, 3 nothing to check, whatever the format."""
     full, limited = file(FULL), file(VCS, "v.yaml")
     undecided = file(FULL.replace("hardware: {catalog_listing: cluster-system}", ""), "u.yaml")
     nothing = file("cluster: none\nworkload: {product: exchange-server}\n", "n.yaml")
@@ -122,11 +122,11 @@ def test_a_file_no_reader_knows_is_listed_and_stops_nothing(command, tmp_path):
     run = command("check", tmp_path, *ONE, "--format", "json")
     answer = json.loads(run.stdout)
 
-    assert answer["unread"] == [{"file": f"{tmp_path.name}/notes.txt", "reason": "no reader knows this format"}]
+    assert answer["unread"] == [{"file": f"{tmp_path.name}/notes.txt", "reason": "the file format was not recognised"}]
     assert answer["verdicts"][0]["level"] == "limited"
 
 
-def test_nothing_to_judge_is_not_a_pass(command, tmp_path):
+def test_nothing_to_check_is_not_a_pass(command, tmp_path):
     """An empty directory is neither met nor failed: 3, or undecided with everything missing."""
     run = command("check", tmp_path)
 
@@ -250,4 +250,4 @@ def test_one_line_says_that_no_fact_was_read(command, tmp_path):
     (tmp_path / "empty.yaml").write_text("")
     done = command("check", tmp_path / "empty.yaml", "--quiet")
 
-    assert (done.returncode, done.stdout) == (3, "empty.yaml: nothing to judge: no fact was read\n")
+    assert (done.returncode, done.stdout) == (3, "empty.yaml: nothing to check: no facts were found\n")
