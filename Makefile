@@ -9,29 +9,29 @@ unexport PYTHONDONTWRITEBYTECODE
 .PHONY: demo quick test test-lowest check style analysis prebuilt bench release clean
 
 demo: $(VENV)/.core
-	@# The example names its day: what is published later changes answers.
+	@# The date is fixed, because later publications change answers.
 	@$(BIN)/supportable check examples/file-server/today.yaml --as-of 2026-12-18 --exit-zero
 	@echo; echo "The same cluster with fencing on:"; echo
 	@$(BIN)/supportable check examples/file-server/mended.yaml --as-of 2026-12-18 --exit-zero
-	@echo; echo 'Your own: $(BIN)/supportable ask (it asks you), or $(BIN)/supportable ask "2 nodes, RHEL 9, Pacemaker, on VMware"'
+	@echo; echo 'Check your own: $(BIN)/supportable ask (interactive), or $(BIN)/supportable ask "2 nodes, RHEL 9, Pacemaker, on VMware"'
 
 quick: style prebuilt
 	@$(BIN)/python -m pytest -n 2 --quick
 
 test: style prebuilt
-	@# Three workers, because one mostly waits for real clusters and servers. mypy and import-linter run beside them and report last;
-	@# `policy lint` is one of the tests.
-	@$(MAKE) --no-print-directory analysis > $(VENV)/analysis.log 2>&1 & analysis=$$!; \
-	  $(BIN)/python -m pytest -n 3 --durations=30; tests=$$?; \
+	@# Three workers, because one mostly waits for real clusters and servers. mypy and import-linter run at the lowest priority,
+	@# in the time that the workers leave idle, and report last. `policy lint` is one of the tests.
+	@nice -n 19 $(MAKE) --no-print-directory analysis > $(VENV)/analysis.log 2>&1 & analysis=$$!; \
+	  $(BIN)/python -m pytest -n 3 --durations=30 -rfEs; tests=$$?; \
 	  wait $$analysis; analysed=$$?; cat $(VENV)/analysis.log; test $$tests = 0 && test $$analysed = 0
 
 test-lowest: $(VENV)/.python
-	@# What leans most on libraries, once more with the lowest versions that are declared.
+	@# The tests that depend most on libraries, with the lowest declared versions.
 	@$(PYTHON) -m venv $(VENV)/lowest
 	@$(PYTHON) .ci/lowest.py > $(VENV)/lowest/constraints.txt
 	@$(VENV)/lowest/bin/python -m pip install --quiet --disable-pip-version-check --constraint $(VENV)/lowest/constraints.txt --editable '.[dev]'
 	@$(VENV)/lowest/bin/python -m supportable.cli.prebuild
-	@# PySpark 4.0 leaves sockets to the collector.
+	@# PySpark 4.0 leaves sockets to the garbage collector.
 	@$(VENV)/lowest/bin/python -m pytest -n 2 -W "ignore:unclosed <socket:ResourceWarning" \
 	  tests/fleet tests/plan tests/timeline tests/verdict tests/report tests/test_advisor.py tests/serve/test_api.py tests/serve/test_refusals.py
 
@@ -64,7 +64,7 @@ release: $(VENV)/.release
 	@rm -rf build; ls -l dist; cat dist/SHA256SUMS
 
 $(VENV)/.python:
-	@$(PYTHON) -c 'import sys; sys.exit("supportable needs Python 3.11 or later, this is " + sys.version.split()[0] + "; name another with `make PYTHON=...`") if sys.version_info < (3, 11) else None'
+	@$(PYTHON) -c 'import sys; sys.exit("supportable needs Python 3.11 or later, this is " + sys.version.split()[0] + "; specify another with `make PYTHON=...`") if sys.version_info < (3, 11) else None'
 	@$(PYTHON) -m venv $(VENV)
 	@touch $@
 
@@ -73,10 +73,11 @@ $(VENV)/.core: $(VENV)/.python pyproject.toml setup.py constraints.txt
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable .
 	@touch $@
 
-$(VENV)/.dev: $(VENV)/.core
-	@# Tests import a small part of Spark, pandas and the rest, which is compiled on first use.
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile --constraint constraints.txt --editable '.[dev]'
-	@touch $@
+$(VENV)/.dev: $(VENV)/.python pyproject.toml setup.py constraints.txt
+	@echo "setting up $(VENV) for the tests ..."
+	@# Tests import a small part of Spark, pandas and the rest, which is compiled on first use. The variable also reaches pip's builds.
+	@PIP_COMPILE=0 $(BIN)/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[dev]'
+	@touch $(VENV)/.core $@
 
 $(VENV)/.bench: $(VENV)/.core
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[bench]'

@@ -16,22 +16,25 @@ TOGETHER = {
     "tests/fleet/engines/*": "Spark",
     "tests/trials/test_real_cluster.py": "real clusters",
     "tests/evidence/collectors/test_real_nodes.py": "real clusters",
+    "tests/evidence/collectors/test_real_databases.py": "real clusters",
     "tests/cli/test_same_bytes.py": "every command",
     "tests/released/test_interface_of_6a6ff35.py": "every command",
 }
-"""Files that one worker runs, because they share a server or a lock. Any other file is a unit of its own."""
+"""Files that one worker runs, because they share a server, a lock or a result, or mostly wait. Any other file is a unit of its own."""
 LONGEST = [
     "Spark",
-    "real clusters",
-    "tests/evidence/collectors/test_real_databases.py",
-    "tests/serve/test_browser.py",
     "tests/ask/test_questions.py",
-    "tests/test_examples.py",
+    "tests/fleet/test_command.py",
     "every command",
+    "tests/plan/test_maxsat.py",
     "tests/policy/test_packs.py",
+    "tests/test_one_answer.py",
+    "tests/test_examples.py",
     "tests/test_install.py",
+    "real clusters",
+    "tests/serve/test_browser.py",
 ]
-"""Units that begin first, so that no worker is left alone with one at the end."""
+"""Units that start first, so that no worker is left alone with one at the end. Those that need packages which CI installs come last."""
 
 
 def is_quick(file: Path) -> bool:

@@ -24,7 +24,7 @@ SYSTEMS = {
 
 def run(*arguments: object, **environment: str) -> str:
     """Run Python, and return what it prints."""
-    kept = {"PATH": os.environ["PATH"], "HOME": os.environ["HOME"], "SUPPORTABLE_PACKS": "", **environment}
+    kept = {"PATH": os.environ["PATH"], "HOME": os.environ["HOME"], "SUPPORTABLE_PACKS": "", "PIP_COMPILE": "0", **environment}
     kept |= {name: os.environ[name] for name in os.environ if name.startswith("PIP_")}
     done = subprocess.run([sys.executable, *map(str, arguments)], capture_output=True, text=True, env=kept, timeout=600)
     assert done.returncode in (0, 10, 11), done.stderr

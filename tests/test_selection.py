@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
+import fcntl
+import re
+from concurrent.futures import ThreadPoolExecutor, wait
 from fnmatch import filter as matching
 from unittest.mock import Mock, call
 
+import pytest
+
+import prerequisites
 from selection import LONGEST, QUICK, TESTS, TOGETHER, is_quick, pytest_xdist_make_scheduler, unit_of
 
 FILES = sorted(TESTS.rglob("test_*.py"))
@@ -45,3 +51,38 @@ def test_workers_take_units_whole_and_in_the_order_of_collection():
     scheduler.schedule()
 
     assert [worker.send_runtest_some.call_args_list for worker in workers] == [[call([0, 1, 2])], [call([3, 4, 5])]]
+
+
+@pytest.mark.parametrize(("in_ci", "outcome"), [("", pytest.skip.Exception), ("true", pytest.fail.Exception)])
+def test_a_missing_program_skips_with_advice_and_fails_in_ci(in_ci, outcome, monkeypatch, tmp_path):
+    """Either way the one line says how to install it."""
+    for name, value in {"CI": in_ci, "PATH": str(tmp_path), "TESTS_INSTALL_LOCK": ""}.items():
+        monkeypatch.setenv(name, value)
+
+    with pytest.raises(outcome, match=r"^`groff` is not installed: apt-get install groff-base$"):
+        prerequisites.program("groff")
+
+
+def test_only_a_program_that_is_being_installed_is_waited_for(monkeypatch, tmp_path):
+    """The lookup of such a program ends when the installer releases its lock."""
+    lock = tmp_path / "lock"
+    lock.write_text("zsh strace\n")
+    monkeypatch.setenv("TESTS_INSTALL_LOCK", str(lock))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    (tmp_path / "fish").touch(0o755)
+
+    with ThreadPoolExecutor() as threads, lock.open() as held:
+        fcntl.flock(held, fcntl.LOCK_EX)
+        waiting = threads.submit(prerequisites.program, "zsh")
+        assert prerequisites.program("fish") == str(tmp_path / "fish") and not wait([waiting], 0.05).done
+        (tmp_path / "zsh").touch(0o755)
+
+    assert waiting.result() == str(tmp_path / "zsh")
+
+
+def test_ci_installs_every_prerequisite_and_only_one_module_decides_to_skip():
+    """A package that `.ci/run` lacks would go unnoticed on a machine that happens to have it."""
+    installed = " ".join(re.findall(r'packages="(.*)"', (TESTS.parent / ".ci" / "run").read_text())).split()
+
+    assert set(" ".join(prerequisites.PACKAGES).split()) - set(installed) == set()
+    assert [file.name for file in TESTS.rglob("*.py") if re.search(r'environ(\.get\(|\[)"CI"', file.read_text())] == ["prerequisites.py"]

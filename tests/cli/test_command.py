@@ -79,7 +79,7 @@ def test_several_outputs_at_once(command, file, tmp_path):
         (("check", "d.yaml", "--format", "jsn"), 2, ["`jsn` is not a format", "did you mean `json`?"]),
         (("check", "d.yaml", "--require", "ful"), 2, ["`ful` is not a level", "did you mean `full`?"]),
         (("check", "d.yaml", "--as-of", "2008-13-01"), 2, ["`2008-13-01` is not a date"]),
-        (("check", "d.yaml", "--document", "KB81O986"), 2, ["no pack holds a document `KB81O986`", "did you mean `KB810986`?"]),
+        (("check", "d.yaml", "--document", "KB81O986"), 2, ["no pack contains a document `KB81O986`", "did you mean `KB810986`?"]),
         (("check", "d.yaml", "-o", "report"), 2, ["cannot tell the format of `report`"]),
         (("check", "d.yaml", "-o", "nowhere/report.json"), 1, ["cannot be written"]),
         (("check", "d.yaml", "-o", "d.yaml/report.json"), 1, ["`d.yaml/report.json` cannot be written"]),
