@@ -46,6 +46,16 @@ def test_values_and_rows_are_the_same(address, tmp_path):
         assert [database.free_id("fleets", "t", name=name) for name in ("F", "g")] == ["f-2", "g"]
 
 
+def test_many_rows_are_written_as_if_one_by_one(address):
+    """Where they conflict with each other, the last one wins."""
+    upsert = "INSERT INTO settings VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value"
+    with open_database(address) as database:
+        for names in (250, 7):
+            database.write_each(upsert, [(f"{names} {number % names}", str(number)) for number in range(250)])
+
+        assert (len(database.rows("SELECT * FROM settings")), database.setting("250 249"), database.setting("7 0")) == (257, "249", "245")
+
+
 def test_one_writer_at_a_time(address, monkeypatch):
     """Readers see only what is committed, a second writer is refused after waiting, and leaving the block rolls back."""
     monkeypatch.setattr(databases, "BUSY_S", 0.05)

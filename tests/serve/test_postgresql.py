@@ -45,7 +45,7 @@ def consoles(server, tmp_path_factory):
 def comparable(reply):
     """Return a reply without its moments, ports, and the digests and run ids that depend on them."""
     moments = r"\d{4}-?\d\d-?\d\dT[\d:]+Z|127\.0\.0\.1:\d+|[0-9a-f]{64}|\d{19}"
-    return reply.status_code, re.sub(moments, "_", reply.text)
+    return [reply.status_code, *re.sub(moments, "_", reply.text).split(",")]
 
 
 def test_the_same_requests_get_the_same_replies(consoles):
@@ -101,7 +101,7 @@ def test_two_servers_act_as_one(consoles):
     for number in range(3):
         replies = at_once("/deployments", json={"words": "RHEL 9 cluster"}, headers={"idempotency-key": f"key {number}"})
         assert replies[0] == replies[1]
-    assert len(first.api.get("/deployments?name=RHEL").json()["items"]) == 3
+    assert len(first.api.get("/systems?name=RHEL").json()["items"]) == 3
     cases = at_once("/cases", json={"deployment": "files", "issue": "It stops"})
     assert len({case["id"] for case in cases}) == 2
 

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from functools import lru_cache
 from hashlib import sha256
-from itertools import count
+from itertools import chain, count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -42,6 +42,8 @@ _SETTINGS = {
 }
 _FETCHED_AT_ONCE = 1_000
 _ANALYZE_AFTER_ROWS = 500
+_INSERTED_AT_ONCE = 100
+_SIMPLE_INSERT = re.compile(r"([^?]*\bVALUES )(\([^()]*\))([^?]*)")
 _LITERAL_OR_PLACEHOLDER = re.compile(r"'[^']*'|\?")
 _CHANGED_TABLE = re.compile(r"(?:INTO|UPDATE|FROM)\s+(\w+)")
 _RETRY = "try again when PostgreSQL is available; a write that was interrupted is saved completely or not at all"
@@ -91,6 +93,21 @@ def _rows_of(cursor: Any) -> Callable[[Sequence[Any]], Any]:
     result = cursor.pgresult
     names = tuple(result.fname(number).decode() for number in range(result.nfields)) if result else ()
     return _row_maker(names) if names else tuple
+
+
+def _insert_in_batches(connection: psycopg.Connection[Any], statement: str, rows: Sequence[Sequence[object]]) -> int:
+    """Insert many rows with each statement, which is much faster than one by one; return how many of the first rows were written."""
+    size, parts = _INSERTED_AT_ONCE, _SIMPLE_INSERT.fullmatch(statement)
+    if parts is None or len(rows) < size:
+        return 0
+    written = len(rows) - len(rows) % size
+    batches = (list(chain.from_iterable(rows[start : start + size])) for start in range(0, written, size))
+    try:
+        with connection.transaction():
+            psycopg.RawCursor(connection).executemany(_numbered(parts[1] + ", ".join([parts[2]] * size) + parts[3]), batches)
+    except psycopg.errors.CardinalityViolation:
+        return 0  # ON CONFLICT DO UPDATE cannot change one row twice in one statement
+    return written
 
 
 def _lock_key(name: str) -> int:
@@ -165,7 +182,8 @@ class PostgresqlSession:
         if not (rows := list(rows)):
             return
         with self.connection() as connection:
-            psycopg.RawCursor(connection).executemany(_numbered(statement), rows)
+            if remaining := rows[_insert_in_batches(connection, statement, rows) :]:
+                psycopg.RawCursor(connection).executemany(_numbered(statement), remaining)
         if len(rows) >= _ANALYZE_AFTER_ROWS and (table := _CHANGED_TABLE.search(statement)):
             # Autovacuum cannot see uncommitted rows, and plans made for an empty table would scan it for every following row.
             self._execute(f"ANALYZE (SKIP_LOCKED) {table[1]}")
