@@ -81,14 +81,14 @@ def import_case(
     events = tuple(read.events)
     case = events[0].case
     if (kept := _kept(store, case)) is not None:
-        if [one.digest for one in kept] == [one.digest for one in events[: len(kept)]]:
+        if [event.digest for event in kept] == [event.digest for event in events[: len(kept)]]:
             if len(kept) == len(events):
                 return Imported(case, len(events), was_there=True)
             new = events[len(kept) :]
             store.append(new, summarise(events, read.contents) if summarise else None, read.contents, _removal(kept, events))
             return Imported(case, len(events), was_there=False, before=len(kept))
         same = next(
-            (number for number, (one, other) in enumerate(zip(kept, events, strict=False)) if one.digest != other.digest),
+            (number for number, (old, other) in enumerate(zip(kept, events, strict=False)) if old.digest != other.digest),
             min(len(kept), len(events)),
         )
         differ = f"both begin with the same {same} events" if same else "not one event is the same"
@@ -103,9 +103,9 @@ def _removal(kept: Sequence[Event], events: Sequence[Event]) -> Removal:
     """Return what a continuation has removed of the events that are kept: it goes here, too."""
     new = events[len(kept) :]
     named = {number for event in new if event.kind == REMOVAL for number in event.body.get("events", ())}
-    gone = [(one, other) for one, other in zip(kept, events, strict=False) if one.number in named]
-    texts = tuple(one.number for one, other in gone if one.salt and not other.salt)
-    bodies = tuple(one.number for one, other in gone if one.body and not other.body)
+    gone = [(old, other) for old, other in zip(kept, events, strict=False) if old.number in named]
+    texts = tuple(old.number for old, other in gone if old.salt and not other.salt)
+    bodies = tuple(old.number for old, other in gone if old.body and not other.body)
     return Removal(texts=texts, bodies=bodies, contents=files_only_of((*kept, *new), texts))
 
 

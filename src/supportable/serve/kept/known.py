@@ -34,8 +34,8 @@ def text_of(known: Knowledge) -> str:
     """Return what is kept; refuse what is too large for one deployment."""
     reading = known.reading
     words = [
-        [one.words, one.text, [[name, None if value is ABSENT else value] for name, value in one.fields], one.source]
-        for one in reading.deployment.words
+        [phrase.words, phrase.text, [[name, None if value is ABSENT else value] for name, value in phrase.fields], phrase.source]
+        for phrase in reading.deployment.words
     ]
     plain = {
         "deployment": plain_of(reading.deployment),
@@ -45,11 +45,11 @@ def text_of(known: Knowledge) -> str:
         "more_unread": known.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
         "unrecognised": reading.unrecognised[:FILES_LISTED],
-        "waivers": [one._asdict() for one in reading.waivers],
+        "waivers": [waiver._asdict() for waiver in reading.waivers],
         "nobody_knows": known.nobody_knows,
     }
     text = json.dumps(plain, separators=(",", ":"))
-    check_size((len(one.items) for one in reading.deployment.listings.values()), len(text))
+    check_size((len(listing.items) for listing in reading.deployment.listings.values()), len(text))
     return text
 
 
@@ -66,17 +66,29 @@ def knowledge_from(text: str) -> Knowledge:
     """Return what `text_of` wrote."""
     plain = json.loads(text)
     words = tuple(
-        Words(words=said, text=meant, fields=tuple((name, ABSENT if one is None else one) for name, one in fields), source=Source(*source))
-        for said, meant, fields, source in plain["words"]
+        Words(
+            words=typed,
+            text=meaning,
+            fields=tuple((name, ABSENT if value is None else value) for name, value in fields),
+            source=Source(*source),
+        )
+        for typed, meaning, fields, source in plain["words"]
     )
     waivers = tuple(
-        Waiver(**{**one, "ending": Ending(*one["ending"]), "deployments": tuple(one["deployments"]), "source": Source(*one["source"])})
-        for one in plain["waivers"]
+        Waiver(
+            **{
+                **waiver,
+                "ending": Ending(*waiver["ending"]),
+                "deployments": tuple(waiver["deployments"]),
+                "source": Source(*waiver["source"]),
+            }
+        )
+        for waiver in plain["waivers"]
     )
     reading = Reading(
         deployment=deployment_from(plain["deployment"])._replace(words=words),
         read=tuple((file, reader) for file, reader in plain["read"]),
-        unread=tuple(Unread(*one) for one in plain["unread"]),
+        unread=tuple(Unread(*entry) for entry in plain["unread"]),
         waivers=waivers,
         silent=tuple(plain["silent"]),
         unrecognised=tuple(

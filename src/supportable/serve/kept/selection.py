@@ -56,7 +56,7 @@ class Selection(NamedTuple):
     def end_of(self, summary: Summary) -> Ending | None:
         """Return the first end of a selected system that is among those asked for."""
         first, last = self.days or ("", _LAST)
-        return next((one for one in summary.endings if first <= one.day <= last and self.ending in ("", term(one.text))), None)
+        return next((ending for ending in summary.endings if first <= ending.day <= last and self.ending in ("", term(ending.text))), None)
 
 
 class System(NamedTuple):
@@ -146,11 +146,11 @@ def _answers(chosen: Selection) -> Where:
     undated = {PROBLEM: chosen.problem, QUESTION: chosen.question, PRODUCT: chosen.product}
     terms = [_terms(chosen, kind).add("t.day = ''").equal(t_term=text) for kind, text in undated.items() if text]
     terms += [_ends(_terms(chosen, END), chosen)] if chosen.days or chosen.ending else []
-    for one in terms:
+    for condition in terms:
         if _systems_first(chosen):
-            where.add(f"EXISTS (SELECT 1 FROM answer_terms t WHERE t.answer = a.id AND {one})", *one.values)
+            where.add(f"EXISTS (SELECT 1 FROM answer_terms t WHERE t.answer = a.id AND {condition})", *condition.values)
         else:
-            where.add(f"a.id IN (SELECT t.answer FROM answer_terms t WHERE {one})", *one.values)
+            where.add(f"a.id IN (SELECT t.answer FROM answer_terms t WHERE {condition})", *condition.values)
     return where
 
 
@@ -214,7 +214,7 @@ def _tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
     for day, text, status, count in rows:
         found.setdefault((day, text), {})[status] = count
     tallies = (Tally(*key, {status: own[status] for status in STATUSES if status in own}) for key, own in found.items())
-    return sorted(tallies, key=lambda one: (one.day, -one.total, one.text))
+    return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
 
 def statuses(database: Database, chosen: Selection, *, most: int = 0) -> dict[str, int]:
@@ -244,7 +244,7 @@ def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]
     """Return the statuses of each fleet by its id; those of kept deployments stand under the empty one."""
     tables, where, weight = _counted(chosen._replace(every_row=True))
     rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
-    return {one.text: one.statuses for one in _tallies(rows)}
+    return {tally.text: tally.statuses for tally in _tallies(rows)}
 
 
 def choices(database: Database, chosen: Selection, kind: str, most: int) -> list[str]:
