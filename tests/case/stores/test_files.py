@@ -82,7 +82,7 @@ def test_the_same_case_twice_changes_nothing(store, lines):
     [
         (lambda log: log_of("c", 2, log[:2], "other"), "4 there, 5 here; both begin with the same 2 events"),
         (lambda log: (*log, append(log, "c", AT, "closed", {})), "6 there, 5 here; both begin with the same 5 events"),
-        (lambda log: log_of("c", 1), "1 there, 5 here; not one event is the same"),
+        (lambda log: log_of("c", 1), "1 there, 5 here; no event is the same"),
     ],
 )
 def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, kept, said):
@@ -145,7 +145,7 @@ def test_all_problems_are_told_with_their_lines(store, lines):
 
     assert [str(problem) for problem in caught.value.problems] == [
         "case.jsonl:3: not JSON: expecting value",
-        "case.jsonl:4: a content has the fields `content` and `base64`, both texts",
+        "case.jsonl:4: a content has the fields `content` and `base64`, both strings",
         "case.jsonl:5: the line is empty",
         "case.jsonl:6: an event needs `number`",
     ]
@@ -159,8 +159,8 @@ def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
         import_case(store, touched, PLACE)
 
     assert [str(problem) for problem in caught.value.problems] == [
-        "case.jsonl:1: 5 events are promised, 4 are there",
-        "case.jsonl:6: event 2 of case `c` was changed: its digest is not that of what it says",
+        "case.jsonl:1: 5 events are declared in the header, but the file has 4",
+        "case.jsonl:6: event 2 of case `c` was changed: its hash does not match its content",
         "case.jsonl:7: event 3 is missing before event 4 of case `c`",
     ]
 
@@ -169,7 +169,7 @@ def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
     ("written", "said"),
     [
         ([], "case.jsonl:1: the file is empty, not an exported case"),
-        (["{}"], "case.jsonl:1: not an exported case: the first line does not say `supportable case`"),
+        (["{}"], "case.jsonl:1: not an exported case: the first line does not name the format `supportable case`"),
         ([to_line(log_of("c", 1)[0])], "case.jsonl:1: not an exported case"),
         (
             ['{"format":"supportable case","version":3}'],

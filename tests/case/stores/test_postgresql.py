@@ -73,7 +73,7 @@ def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
     assert len(store.events("c")) >= acknowledged > 10
     assert verify_case(store, "c") == []
     for sentence in said:
-        assert "went away in the middle\nhint: look at the case again: the last append was kept whole or not at all" in sentence
+        assert "connection to the server was lost\nhint: check the case: the last entry was saved completely or not at all" in sentence
 
 
 def test_a_server_that_is_killed_loses_nothing(own_server, opened):
@@ -95,7 +95,7 @@ def test_a_server_that_is_killed_loses_nothing(own_server, opened):
             acknowledged, said = go_on(place, opened, 1, killer.is_alive)
             kept = max(kept, acknowledged)
             for sentence in said:
-                assert "went away in the middle\n" in sentence or "cannot be reached" in sentence
+                assert "connection to the server was lost\n" in sentence or "cannot be reached" in sentence
     finally:
         killer.join()
     store = opened(place)
@@ -175,7 +175,7 @@ def test_a_user_who_may_only_read_can_read(server, opened):
     store = opened(f"postgresql://reader:reading@{place.rpartition('@')[2]}")
 
     assert verify_case(store, "c") == []
-    with pytest.raises(StoreError, match="does not let this user do that\nhint: have its administrator grant"):
+    with pytest.raises(StoreError, match="permission denied for this user\nhint: have its administrator grant"):
         store.append(log_of("d", 1))
     assert [row.case for row in store.cases()] == ["c"]
     execute(place, "DROP OWNED BY reader")
@@ -188,10 +188,10 @@ def test_tables_that_are_not_as_they_were_are_told(server, opened):
     store = opened(place)
     store.append(log_of("c", 1))
     execute(place, "ALTER TABLE supportable.events ADD CHECK (number < 2)")
-    with pytest.raises(StoreError, match='the server refuses: new row for relation "events" violates check constraint'):
+    with pytest.raises(StoreError, match='the server reported an error: new row for relation "events" violates check constraint'):
         store.append(log_of("c", 2)[1:])
     execute(place, "ALTER TABLE supportable.events DROP COLUMN kind")
-    with pytest.raises(StoreError, match='is damaged, or not a store of cases: column "kind" does not exist\nhint: keep it as it is'):
+    with pytest.raises(StoreError, match='is damaged, or not a case store: column "kind" does not exist\nhint: do not change it'):
         store.events("c")
     assert store.head("c")[0] == 1
 

@@ -91,11 +91,11 @@ def test_what_is_no_store_is_refused_and_left_alone(tmp_path, opened):
     execute(str(other), "CREATE TABLE events (x)")
     before = text.read_bytes(), other.read_bytes()
 
-    with pytest.raises(StoreError, match=r"notes.txt: is not a store of cases\nhint: name another file"):
+    with pytest.raises(StoreError, match=r"notes.txt: is not a case store\nhint: specify another file"):
         opened(str(text))
     with pytest.raises(StoreError, match=r"other.sqlite: is a database of another program"):
         opened(str(other))
-    with pytest.raises(StoreError, match=r": is a directory, not a store of cases\nhint: name a file, such as `.*cases.sqlite`"):
+    with pytest.raises(StoreError, match=r": is a directory, not a case store\nhint: specify a file, such as `.*cases.sqlite`"):
         opened(str(tmp_path))
     with pytest.raises(StoreError, match="cannot be opened: not a directory"):
         opened(str(text / "cases.sqlite"))
@@ -171,7 +171,7 @@ def test_a_file_that_can_only_be_read_can_be_read(open_folder):
     with as_somebody_without_rights():
         store = open_store(str(path))
         assert verify_case(store, "c") == []
-        with pytest.raises(StoreError, match=r"can only be read\nhint: nothing of this was kept"):
+        with pytest.raises(StoreError, match=r"is read-only\nhint: nothing was saved"):
             store.append(log_of("d", 1))
         assert [row.case for row in store.cases()] == ["c"]
         store.close()
@@ -182,7 +182,7 @@ def test_a_file_that_cannot_be_read_is_told(open_folder):
     path = open_folder / "cases.sqlite"
     filled(path)
     path.chmod(0o000)
-    with as_somebody_without_rights(), pytest.raises(StoreError, match="cannot be opened\nhint: let yourself read and write"):
+    with as_somebody_without_rights(), pytest.raises(StoreError, match="cannot be opened\nhint: check the permissions"):
         open_store(str(path))
     open_folder.chmod(0o555)
     with as_somebody_without_rights(), pytest.raises(StoreError, match="cannot be opened: permission denied\nhint: "):
@@ -244,9 +244,7 @@ def test_a_full_disk_loses_nothing(tmp_path, opened):
         pytest.skip("only root may mount a small disk, and not in every container")
     try:
         said = fill(disk / "cases.sqlite", 0)
-        assert (
-            "cases.sqlite: cannot grow: the disk is full\nhint: nothing of this was kept, and what was there before is still there" in said
-        )
+        assert "cases.sqlite: cannot grow: the disk is full\nhint: nothing was saved, and the existing data is intact" in said
         store = opened(str(disk / "cases.sqlite"))
         assert store.head("c")[0] == int(said.split()[-3]) > 50
         assert verify_case(store, "c") == []

@@ -120,10 +120,10 @@ def test_of_two_writers_the_second_is_told(place, store, opened, known):
     with pytest.raises(CaseConflict) as caught:
         other.append(second[known:], {"by": "second"}, {digest: data})
 
-    assert f"event {known + 1} of case `c` was not kept: another writer was first, the case is at event {known + 1} now" in str(
+    assert f"event {known + 1} of case `c` was not saved: another writer changed the case first, which is at event {known + 1} now" in str(
         caught.value
     )
-    assert "hint: look at the case again" in str(caught.value)
+    assert "hint: review the case" in str(caught.value)
     assert other.events("c") == first
     assert other.cases()[0].summary == {"by": "first"}
     with pytest.raises(StoreError):
@@ -141,7 +141,7 @@ def test_only_pieces_of_a_log_are_kept(store):
 
     assert store.cases() == ()
     store.append(log[:1])
-    with pytest.raises(StoreError, match="event 3 of case `c` cannot be kept: the store ends at event 1"):
+    with pytest.raises(StoreError, match="event 3 of case `c` cannot be saved: the store ends at event 1"):
         store.append(log[2:])
 
 
@@ -164,7 +164,7 @@ def test_contents_come_with_the_events_that_name_them(place, store):
 
 def test_a_content_under_a_false_digest_is_refused(store):
     """What is kept under a digest has that digest."""
-    with pytest.raises(StoreError, match="these bytes have another digest"):
+    with pytest.raises(StoreError, match="the data has a different digest"):
         store.append(log_of("c", 1), None, {"0" * 64: b"x"})
 
     assert store.cases() == ()
@@ -265,7 +265,7 @@ def test_a_body_that_is_no_body_is_told(place, store, body):
     with pytest.raises(StoreError, match="event 2 of case `c` cannot be read"):
         store.events("c")
     tamper(place, f"UPDATE {{schema}}cases SET summary = '{body}', number = 3")
-    with pytest.raises(StoreError, match="what lists show of case `c` cannot be read"):
+    with pytest.raises(StoreError, match="the summary of case `c` cannot be read"):
         store.cases()
 
 

@@ -91,7 +91,7 @@ def import_case(
             (number for number, (old, other) in enumerate(zip(kept, events, strict=False)) if old.digest != other.digest),
             min(len(kept), len(events)),
         )
-        differ = f"both begin with the same {same} events" if same else "not one event is the same"
+        differ = f"both begin with the same {same} events" if same else "no event is the same"
         what = f"the store has a case `{case}` with other events: {len(kept)} there, {len(events)} here; {differ}"
         hint = "nothing was changed; export that case, and import one of the two into another store"
         raise CaseFileError([Problem(what, read.at(1), hint)])
@@ -146,7 +146,7 @@ def _read(lines: Iterable[str], place: Place) -> _Lines:
 
 def _header(written: Any) -> dict[str, Any]:
     if not isinstance(written, dict) or written.get("format") != FORMAT:
-        raise EventError(f"not an exported case: the first line does not say `{FORMAT}`")
+        raise EventError(f"not an exported case: the first line does not name the format `{FORMAT}`")
     if type(written.get("version")) is int and written["version"] > VERSION:
         raise EventError(
             f"format version {written['version']} of an exported case, this program knows versions up to {VERSION}",
@@ -160,15 +160,15 @@ def _header(written: Any) -> dict[str, Any]:
 def _take_content(read: _Lines, written: dict[str, Any]) -> None:
     digest, encoded = written["content"], written.get("base64")
     if written.keys() != {"content", "base64"} or not isinstance(digest, str) or not isinstance(encoded, str):
-        raise EventError("a content has the fields `content` and `base64`, both texts")
+        raise EventError("a content has the fields `content` and `base64`, both strings")
     try:
         data = b64decode(encoded, validate=True)
     except (binascii.Error, ValueError):
         raise EventError(f"the content `{digest}` is not base64") from None
     if sha256(data).hexdigest() != digest:
-        raise EventError(f"the content `{digest}` was changed: its bytes have another digest")
+        raise EventError(f"the content `{digest}` was changed: it no longer matches its digest")
     if digest in read.contents:
-        raise EventError(f"the content `{digest}` stands twice")
+        raise EventError(f"the content `{digest}` occurs twice")
     read.contents[digest] = data
 
 
@@ -179,14 +179,14 @@ def _check_whole(read: _Lines) -> None:
         read.tell(1, "the file has no events")
         return
     if len(read.events) != header["events"]:
-        read.tell(1, f"{header['events']} events are promised, {len(read.events)} are there")
+        read.tell(1, f"{header['events']} events are declared in the header, but the file has {len(read.events)}")
     if read.events[0].case != header["case"]:
-        read.tell(1, f"the case is promised to be `{header['case']}`, the events are of `{read.events[0].case}`")
+        read.tell(1, f"the header names the case `{header['case']}`, but the events belong to `{read.events[0].case}`")
     if read.events[-1].digest != header["head"]:
-        read.tell(1, f"the last event is not the one that is promised: its digest is not `{header['head']}`")
+        read.tell(1, f"the last event does not match the header: its digest is not `{header['head']}`")
     promised = {digest for digest in header["contents"] if isinstance(digest, str)}
     for digest in sorted(promised - read.contents.keys()):
-        read.tell(1, f"the content `{digest}` is promised, and missing")
+        read.tell(1, f"the content `{digest}` is listed in the header, but missing")
     for digest in sorted(read.contents.keys() - promised):
-        read.tell(1, f"the content `{digest}` is there, and not promised")
+        read.tell(1, f"the content `{digest}` is not listed in the header")
     read.problems.extend(check_log(read.events, places=read.places))

@@ -38,13 +38,13 @@ def open_store(where: str, busy_s: float = BUSY_S) -> CaseStore:
 
         return PostgresqlStore(where, busy_s)
     if _SCHEME.match(where):
-        raise UsageError(f"`{urlsplit(where).scheme}` is not a store of cases", hint="name a file, or a URL `postgresql://...`")
+        raise UsageError(f"`{urlsplit(where).scheme}` is not a case store", hint="specify a file, or a URL `postgresql://...`")
     if not where:
-        raise UsageError("a store of cases needs a place", hint="name a file, or a URL `postgresql://...`")
+        raise UsageError("no location was given for the case store", hint="specify a file, or a URL `postgresql://...`")
     from supportable.case.stores.sqlite import SqliteStore
 
     try:
         path = Path(where).expanduser()
     except RuntimeError:
-        raise UsageError(f"`{where}` names a user who has no home folder", hint="name the file by its whole path") from None
+        raise UsageError(f"`{where}` names a user who has no home folder", hint="specify the file by its full path") from None
     return SqliteStore(path, busy_s)

@@ -105,15 +105,15 @@ _EVERY_WRITER_HERE = 0x737570706F7274
 _READING = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
 _WRITING = "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE"
 
-_KEPT_NOTHING = "nothing of this was kept, and what was there before is still there"
-_UNSURE = "look at the case again: the last append was kept whole or not at all"
+_KEPT_NOTHING = "nothing was saved, and the existing data is intact"
+_UNSURE = "check the case: the last entry was saved completely or not at all"
 _SAID = {
-    "55P03": ("is locked by another program", "repeat when it is done"),
-    "25006": ("can only be read", f"{_KEPT_NOTHING}; name the server that takes writes"),
-    "42501": ("does not let this user do that", "have its administrator grant the rights on the schema `supportable`"),
-    "53100": ("cannot grow: the disk of the server is full", f"{_KEPT_NOTHING}; make room, then repeat"),
-    "54000": ("cannot keep that much in one piece", _KEPT_NOTHING),
-    "57014": ("was told to stop before it was done", f"{_KEPT_NOTHING}; repeat"),
+    "55P03": ("is locked by another program", "try again when it has finished"),
+    "25006": ("is read-only", f"{_KEPT_NOTHING}; specify the server that accepts writes"),
+    "42501": ("permission denied for this user", "have its administrator grant the rights on the schema `supportable`"),
+    "53100": ("cannot grow: the disk of the server is full", f"{_KEPT_NOTHING}; free some space, then try again"),
+    "54000": ("cannot store a value this large", _KEPT_NOTHING),
+    "57014": ("the operation was cancelled", f"{_KEPT_NOTHING}; try again"),
 }
 """By SQLSTATE (PostgreSQL manual, appendix A)."""
 _DAMAGED = ("XX", "42", "22")
@@ -287,8 +287,8 @@ class PostgresqlStore:
             yield
         except (errors.UniqueViolation, errors.SerializationFailure, errors.DeadlockDetected):
             raise CaseConflict(
-                f"{self._where}: another writer was first, nothing of this append was kept",
-                hint="look at the case again, then repeat what is still right",
+                f"{self._where}: another writer changed the case first, so nothing was saved",
+                hint="review the case, then repeat the entry if it still applies",
             ) from None
         except (self._psycopg.OperationalError, self._psycopg.DatabaseError) as error:
             gone = self._open is None or self._open.broken or self._open.closed or (error.sqlstate or "").startswith("57P")
@@ -298,11 +298,11 @@ class PostgresqlStore:
                 waited = f" (waited {self._busy_s:g} s)" if error.sqlstate == "55P03" else ""
                 raise StoreError(f"{self._where}: {what}{waited}", hint=hint) from None
             if gone:
-                raise StoreError(f"{self._where}: the server went away in the middle", hint=_UNSURE) from None
+                raise StoreError(f"{self._where}: the connection to the server was lost", hint=_UNSURE) from None
             said = error.diag.message_primary or type(error).__name__
             if (error.sqlstate or "")[:2] in _DAMAGED:
-                raise damaged(self._where, f"is damaged, or not a store of cases: {said}") from None
-            raise StoreError(f"{self._where}: the server refuses: {said}", hint=_UNSURE) from None
+                raise damaged(self._where, f"is damaged, or not a case store: {said}") from None
+            raise StoreError(f"{self._where}: the server reported an error: {said}", hint=_UNSURE) from None
         finally:
             self._give_back()
 
@@ -318,7 +318,7 @@ class PostgresqlStore:
             reason = reason_told(str(error), self._parameters)
             raise StoreError(
                 f"{self._where}: cannot be reached{reason}",
-                hint=f"is the server running, and the URL right? `{URL_FORM}`, password in PGPASSWORD",
+                hint=f"check that the server is running and the URL is correct: `{URL_FORM}`, with the password in PGPASSWORD",
             ) from None
         if self._pool is None:
             configure_session(self._open, self._busy_s)
@@ -336,7 +336,7 @@ def _schema_version(connection: Connection[Any], where: str) -> int:
     if row[0] > len(MIGRATIONS):
         raise StoreError(
             f"{where}: has schema {row[0]}, this program knows schemas up to {len(MIGRATIONS)}",
-            hint="use the later version of supportable that wrote it; the database was left as it is",
+            hint="use the later version of supportable that wrote it; the database was not changed",
         )
     return int(row[0])
 

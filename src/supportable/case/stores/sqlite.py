@@ -114,20 +114,20 @@ _PRAGMAS = (
     "PRAGMA trusted_schema = OFF",
 )
 
-_KEPT_NOTHING = "nothing of this was kept, and what was there before is still there"
+_KEPT_NOTHING = "nothing was saved, and the existing data is intact"
 _SAID = {
-    sqlite3.SQLITE_BUSY: ("is locked by another program", "repeat when it is done"),
-    sqlite3.SQLITE_LOCKED: ("is locked by another program", "repeat when it is done"),
-    sqlite3.SQLITE_READONLY: ("can only be read", f"{_KEPT_NOTHING}; let yourself write the file and its folder"),
-    sqlite3.SQLITE_FULL: ("cannot grow: the disk is full", f"{_KEPT_NOTHING}; make room, then repeat"),
+    sqlite3.SQLITE_BUSY: ("is locked by another program", "try again when it has finished"),
+    sqlite3.SQLITE_LOCKED: ("is locked by another program", "try again when it has finished"),
+    sqlite3.SQLITE_READONLY: ("is read-only", f"{_KEPT_NOTHING}; check the write permission on the file and its folder"),
+    sqlite3.SQLITE_FULL: ("cannot grow: the disk is full", f"{_KEPT_NOTHING}; free some space, then try again"),
     sqlite3.SQLITE_IOERR: (
-        "cannot be read or written: the disk refuses",
-        "look at the disk (full? unplugged?), then at the case again: the last append was kept whole or not at all",
+        "cannot be read or written: disk I/O error",
+        "check the disk (full? unplugged?), then the case: the last entry was saved completely or not at all",
     ),
-    sqlite3.SQLITE_TOOBIG: ("cannot keep that much in one piece", _KEPT_NOTHING),
-    sqlite3.SQLITE_CANTOPEN: ("cannot be opened", "let yourself read and write the file and its folder"),
-    sqlite3.SQLITE_PERM: ("cannot be opened", "let yourself read and write the file and its folder"),
-    sqlite3.SQLITE_NOTADB: ("is not a store of cases", "name another file; this one was left as it is"),
+    sqlite3.SQLITE_TOOBIG: ("cannot store a value this large", _KEPT_NOTHING),
+    sqlite3.SQLITE_CANTOPEN: ("cannot be opened", "check the permissions on the file and its folder"),
+    sqlite3.SQLITE_PERM: ("cannot be opened", "check the permissions on the file and its folder"),
+    sqlite3.SQLITE_NOTADB: ("is not a case store", "specify another file; this one was not changed"),
 }
 
 
@@ -140,7 +140,7 @@ class SqliteStore:
         self._open: sqlite3.Connection | None = None
         self._file: tuple[int, int] | None = None
         if os.path.isdir(path):  # noqa: PTH112 - unlike `Path.is_dir`, it does not raise where a folder is closed to us
-            raise StoreError(f"{self._where}: is a directory, not a store of cases", hint=f"name a file, such as `{path / 'cases.sqlite'}`")
+            raise StoreError(f"{self._where}: is a directory, not a case store", hint=f"specify a file, such as `{path / 'cases.sqlite'}`")
         try:
             with self._explain_errors():
                 self._reader()
@@ -323,7 +323,7 @@ class SqliteStore:
             pass  # it was empty, or another writer was first, which the transaction sorts out
         self._reader()
         if self._open is None:
-            raise StoreError(f"{self._where}: went away while it was opened")
+            raise StoreError(f"{self._where}: was removed while it was being opened")
         return self._open
 
     def _check_whole(self, connection: sqlite3.Connection) -> None:
@@ -344,9 +344,7 @@ class SqliteStore:
         tables = [name for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
         if VERSION_TABLE not in tables:
             if tables:
-                raise StoreError(
-                    f"{self._where}: is a database of another program, not a store of cases", hint=_SAID[sqlite3.SQLITE_NOTADB][1]
-                )
+                raise StoreError(f"{self._where}: is a database of another program, not a case store", hint=_SAID[sqlite3.SQLITE_NOTADB][1])
             return 0
         version: int | None = connection.execute("SELECT CAST(max(version) AS INTEGER) FROM supportable_store").fetchone()[0]
         if version is None:
@@ -354,7 +352,7 @@ class SqliteStore:
         if version > len(MIGRATIONS):
             raise StoreError(
                 f"{self._where}: has schema {version}, this program knows schemas up to {len(MIGRATIONS)}",
-                hint="use the later version of supportable that wrote it; the file was left as it is",
+                hint="use the later version of supportable that wrote it; the file was not changed",
             )
         return version
 

@@ -121,18 +121,18 @@ def verify_case(store: CaseStore, case: str, head: str | None = None, count: int
 def addition(events: Sequence[Event], summary: Mapping[str, Any] | None, contents: Mapping[str, bytes] | None) -> Addition:
     """Bring what is to be appended into the form that stores write; refuses what is not a piece of one log."""
     if not events:
-        raise StoreError("an append without events keeps nothing")
+        raise StoreError("there are no events to append")
     for before, event in zip((None, *events), events, strict=False):
         follows = before is None or (event.case, event.number, event.previous) == (before.case, before.number + 1, before.digest)
         if not is_sealed(event) or not follows:
             raise StoreError(
-                f"event {event.number} of case `{event.case}` cannot be kept: it is not sealed, or does not follow the one before"
+                f"event {event.number} of case `{event.case}` cannot be saved: its hash is wrong, or it does not follow the previous event"
             )
     bodies = [canonical(sealed_body(event)) for event in events]
     given = dict(sorted((contents or {}).items()))
     for digest, data in given.items():
         if sha256(data).hexdigest() != digest:
-            raise StoreError(f"the content `{digest}` cannot be kept: these bytes have another digest")
+            raise StoreError(f"the content `{digest}` cannot be saved: the data has a different digest")
     texts = [(event, canonical(texts_of(event))) for event in events if event.salt]
     named = {found.decode() for body in (*bodies, *(text for _, text in texts)) for found in _DIGEST.findall(body)}
     return Addition(
@@ -156,10 +156,10 @@ def check_first(addition: Addition, head: tuple[int, str] | None) -> None:
     if (first.number, first.previous) == (number + 1, digest):
         return
     if first.number > number + 1:
-        raise StoreError(f"event {first.number} of case `{first.case}` cannot be kept: the store ends at event {number}")
+        raise StoreError(f"event {first.number} of case `{first.case}` cannot be saved: the store ends at event {number}")
     raise CaseConflict(
-        f"event {first.number} of case `{first.case}` was not kept: another writer was first, the case is at event {number} now",
-        hint="look at the case again, then repeat what is still right",
+        f"event {first.number} of case `{first.case}` was not saved: another writer changed the case first, which is at event {number} now",
+        hint="review the case, then repeat the entry if it still applies",
     )
 
 
@@ -171,7 +171,7 @@ def event_from_row(row: Sequence[Any], where: str) -> Event:
         beside = {"salt": salt, "texts": parse(texts)} if salt is not None else {}
         return event_of({**said, "body": parse(body), **beside})
     except (EventError, TypeError) as error:
-        reason = error.message if isinstance(error, EventError) else "its body is not a text"
+        reason = error.message if isinstance(error, EventError) else "its body is not text"
         raise damaged(where, f"event {number} of case `{case}` cannot be read: {reason}") from None
 
 
@@ -183,7 +183,7 @@ def row_of_case(row: Sequence[Any], where: str) -> CaseRow:
     except (EventError, TypeError):
         shown = None
     if not isinstance(shown, dict):
-        raise damaged(where, f"what lists show of case `{case}` cannot be read")
+        raise damaged(where, f"the summary of case `{case}` cannot be read")
     return CaseRow(case=case, first_at=first_at, last_at=last_at, number=number, summary=shown)
 
 
@@ -196,20 +196,20 @@ def content_from(compressed: bytes | None, digest: str, where: str) -> bytes:
     except (zlib.error, TypeError):
         data = None
     if data is None or sha256(data).hexdigest() != digest:
-        raise damaged(where, f"the content `{digest}` was changed: its bytes have another digest")
+        raise damaged(where, f"the content `{digest}` was changed: it no longer matches its digest")
     return data
 
 
 def unknown_case(case: str, kept: Sequence[str], where: str) -> UnknownCase:
     """Say that a store has no such case, with the nearest one it has."""
     near = nearest(case, kept)
-    hint = f"did you mean `{near}`?" if near else "`supportable case list` shows those that it has" if kept else "it has no cases yet"
+    hint = f"did you mean `{near}`?" if near else "`supportable case list` lists the existing cases" if kept else "it has no cases yet"
     return UnknownCase(f"{where}: unknown case `{case}`", hint=hint)
 
 
 def damaged(where: str, what: str) -> StoreError:
     """Say that a store no longer holds what was written, and what to do."""
-    return StoreError(f"{where}: {what}", hint="keep it as it is, and bring the case back from a backup or an export")
+    return StoreError(f"{where}: {what}", hint="do not change it; restore the case from a backup or an export")
 
 
 def files_only_of(log: Sequence[Event], numbers: Collection[int]) -> tuple[str, ...]:

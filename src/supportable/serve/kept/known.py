@@ -57,9 +57,9 @@ def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
     """Refuse a deployment whose lists are too long, or whose facts are too large."""
     if size_bytes > BYTES_MAX or max(lists, default=0) > ITEMS_MAX:
         message = (
-            f"the console takes for one deployment up to {ITEMS_MAX} nodes, changes or contracts, and {BYTES_MAX // 10**6} MB of facts"
+            f"a deployment in the console can have up to {ITEMS_MAX} nodes, changes or contracts, and {BYTES_MAX // 10**6} MB of facts"
         )
-        raise Refusal(413, message, "send one cluster at a time, or use `supportable check`; many clusters are a fleet")
+        raise Refusal(413, message, "send one cluster at a time, or use `supportable check`; upload many clusters as a fleet")
 
 
 def knowledge_from(text: str) -> Knowledge:

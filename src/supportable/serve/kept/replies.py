@@ -37,8 +37,8 @@ def first_reply(database: Database, once: Once) -> Response | None:
     if row["asked"] != once.asked:
         raise Refusal(422, "this Idempotency-Key was used for another request", "use a new key for each new request")
     if row["status"] is None:
-        hint = "look at the case: it has the entry whole or not at all. If it is missing, send it with a new key"
-        raise Refusal(409, "the console stopped while it carried out this request", hint)
+        hint = "check the case: the entry was saved completely or not at all. If it is missing, send it with a new key"
+        raise Refusal(409, "the console stopped while it was processing this request", hint)
     return Response(row["body"], row["status"], json.loads(row["headers"]))
 
 
