@@ -21,7 +21,7 @@ _SECRETS = ("password", "sslpassword")
 
 
 def parameters_of_url(url: str, what: str) -> dict[str, Any]:
-    """Read a URL into the parameters of libpq; what is wrong with it is told without repeating it."""
+    """Parse a URL into libpq's parameters; errors do not repeat the URL."""
     from psycopg import ProgrammingError
     from psycopg.conninfo import conninfo_to_dict
 
@@ -87,9 +87,9 @@ def configure_session(connection: Connection[Any], busy_s: float, settings: Mapp
     connection.execute(query.encode(), [part for pair in values.items() for part in pair])
 
 
-def reason_told(said: str, parameters: Mapping[str, Any]) -> str:
-    """Take the reason from what libpq says of a connection; nothing where it repeats a secret."""
-    lines = [line.strip() for line in said.splitlines() if line.strip() and not line.strip().startswith("Is the server running")]
+def reason_told(message: str, parameters: Mapping[str, Any]) -> str:
+    """Extract the reason from a connection error of libpq, after a colon; empty if it contains a secret."""
+    lines = [line.strip() for line in message.splitlines() if line.strip() and not line.strip().startswith("Is the server running")]
     reason = re.sub(r"^.*failed: |^- ", "", lines[-1]) if lines else ""
     reason = re.sub(r"^FATAL: +", "", reason)
     secrets = [str(parameters[name]) for name in _SECRETS if parameters.get(name)]

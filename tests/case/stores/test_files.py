@@ -1,4 +1,4 @@
-"""What an exported case holds: it moves whole, and nothing that was touched gets in."""
+"""An exported case is imported completely, and a modified one is refused."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def test_an_export_is_lines_of_json(lines):
 
 
 def test_the_same_case_twice_changes_nothing(store, lines):
-    """A case that is there with the same events is told to be there."""
+    """A case that is there with the same events is reported as existing."""
     import_case(store, lines, PLACE)
     before = store.cases()
 
@@ -78,14 +78,14 @@ def test_the_same_case_twice_changes_nothing(store, lines):
 
 
 @pytest.mark.parametrize(
-    ("kept", "said"),
+    ("kept", "message"),
     [
         (lambda log: log_of("c", 2, log[:2], "other"), "4 there, 5 here; both begin with the same 2 events"),
         (lambda log: (*log, append(log, "c", AT, "closed", {})), "6 there, 5 here; both begin with the same 5 events"),
         (lambda log: log_of("c", 1), "1 there, 5 here; no event is the same"),
     ],
 )
-def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, kept, said):
+def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, kept, message):
     """A case that is there with other events stays as it is."""
     log = filled(opened(str(tmp_path / "other.sqlite")))
     store.append(kept(log))
@@ -93,7 +93,7 @@ def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, ke
 
     with pytest.raises(CaseFileError) as caught:
         import_case(store, lines, PLACE)
-    assert str(caught.value).startswith(f"case.jsonl:1: the store has a case `c` with other events: {said}\nhint: nothing was changed")
+    assert str(caught.value).startswith(f"case.jsonl:1: the store has a case `c` with other events: {message}\nhint: nothing was changed")
     assert store.events("c") == before
 
 
@@ -137,7 +137,7 @@ def test_a_touched_file_is_refused_or_the_same(tmp_path, lines, data):
         store.close()
 
 
-def test_all_problems_are_told_with_their_lines(store, lines):
+def test_all_problems_are_reported_with_their_lines(store, lines):
     """One reading shows everything that is wrong with the lines."""
     touched = [*lines[:2], "nonsense", lines[3].replace("base64", "base32"), "", '{"case":"c"}', *lines[6:]]
     with pytest.raises(CaseFileError) as caught:
@@ -153,7 +153,7 @@ def test_all_problems_are_told_with_their_lines(store, lines):
 
 
 def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
-    """What the chain shows is told where it stands in the file."""
+    """What the chain shows is reported at its line in the file."""
     touched = [*lines[:5], lines[5].replace('"rate":0.05', '"rate":0.06'), *lines[7:]]
     with pytest.raises(CaseFileError) as caught:
         import_case(store, touched, PLACE)
@@ -166,7 +166,7 @@ def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
 
 
 @pytest.mark.parametrize(
-    ("written", "said"),
+    ("written", "message"),
     [
         ([], "case.jsonl:1: the file is empty, not an exported case"),
         (["{}"], "case.jsonl:1: not an exported case: the first line does not name the format `supportable case`"),
@@ -179,12 +179,12 @@ def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
         (["\ud800"], "case.jsonl:1: not JSON"),
     ],
 )
-def test_another_file_is_told(store, written, said):
-    """What is no exported case, or one of a later version, gets one sentence."""
+def test_another_file_is_reported(store, written, message):
+    """A file that is not an exported case, or one of a later version, gets one sentence."""
     with pytest.raises(CaseFileError) as caught:
         import_case(store, written, PLACE)
 
-    assert str(caught.value).startswith(said)
+    assert str(caught.value).startswith(message)
     assert len(caught.value.problems) == 1
 
 

@@ -1,4 +1,4 @@
-"""What a server must stand: going away in the middle, wrong addresses, and passwords that nobody may see."""
+"""The PostgreSQL store with lost connections, wrong addresses, and passwords that must stay secret."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ def own_server(server: Server) -> Iterator[Server]:
 def go_on(place: str, opened, seconds: float, in_danger: Callable[[], bool]) -> tuple[int, list[str]]:
     """Append for a while, and until something failed as long as something can; after each failure look at the case and go on.
 
-    Returns the last acknowledged number and what was said.
+    Returns the last acknowledged number and what was message.
     """
-    said, acknowledged, log, store = [], 0, (), None
+    message, acknowledged, log, store = [], 0, (), None
     end = time.monotonic() + seconds
-    while time.monotonic() < end or (not said and in_danger()):
+    while time.monotonic() < end or (not message and in_danger()):
         try:
             store = store or opened(place, 5.0)
             log = log or (store.events("c") if store.cases() else ())
@@ -45,10 +45,10 @@ def go_on(place: str, opened, seconds: float, in_danger: Callable[[], bool]) -> 
             log += (event,)
             acknowledged = event.number
         except StoreError as error:
-            said.append(str(error))
+            message.append(str(error))
             log = ()
             time.sleep(0.05)
-    return acknowledged, said
+    return acknowledged, message
 
 
 def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
@@ -64,7 +64,7 @@ def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
     enders = threading.Thread(target=end_sessions)
     enders.start()
     try:
-        acknowledged, said = go_on(place, opened, 4, enders.is_alive)
+        acknowledged, message = go_on(place, opened, 4, enders.is_alive)
     finally:
         stop.set()
         enders.join()
@@ -72,7 +72,7 @@ def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
 
     assert len(store.events("c")) >= acknowledged > 10
     assert verify_case(store, "c") == []
-    for sentence in said:
+    for sentence in message:
         assert "connection to the server was lost\nhint: check the case: the last entry was saved completely or not at all" in sentence
 
 
@@ -92,9 +92,9 @@ def test_a_server_that_is_killed_loses_nothing(own_server, opened):
     killer.start()
     try:
         while killer.is_alive():
-            acknowledged, said = go_on(place, opened, 1, killer.is_alive)
+            acknowledged, message = go_on(place, opened, 1, killer.is_alive)
             kept = max(kept, acknowledged)
-            for sentence in said:
+            for sentence in message:
                 assert "connection to the server was lost\n" in sentence or "cannot be reached" in sentence
     finally:
         killer.join()
@@ -110,11 +110,11 @@ def shown(url: str) -> str:
     assert "Traceback" not in str(caught.value)
     assert caught.value.hint
     chain: BaseException | None = caught.value
-    said = ""
+    message = ""
     while chain is not None and not chain.__suppress_context__:
-        said += repr(chain) + str(chain)
+        message += repr(chain) + str(chain)
         chain = chain.__cause__ or chain.__context__
-    return said + repr(caught.value) + str(caught.value)
+    return message + repr(caught.value) + str(caught.value)
 
 
 @pytest.mark.parametrize(
@@ -138,17 +138,17 @@ def shown(url: str) -> str:
 )
 @pytest.mark.usefixtures("server")
 def test_no_password_reaches_a_message(url):
-    """However a URL is wrong, neither its password nor a piece of it is told."""
+    """However a URL is wrong, neither its password nor a piece of it is reported."""
     assert "hush" not in shown(url)
 
 
-def test_a_refused_password_is_told_without_it(server):
-    """The server's reason is told; the password that was tried, and the right one, are not."""
-    said = shown(f"postgresql://{USER}:wrong-one@127.0.0.1:{server.port}/postgres")
+def test_a_refused_password_is_reported_without_it(server):
+    """The server's reason is reported; the password that was tried, and the right one, are not."""
+    message = shown(f"postgresql://{USER}:wrong-one@127.0.0.1:{server.port}/postgres")
 
-    assert f"postgresql://127.0.0.1:{server.port}/postgres: cannot be reached: password authentication failed for user" in said
-    assert "wrong-one" not in said
-    assert PASSWORD not in said
+    assert f"postgresql://127.0.0.1:{server.port}/postgres: cannot be reached: password authentication failed for user" in message
+    assert "wrong-one" not in message
+    assert PASSWORD not in message
     assert 'database "none_such" does not exist' in shown(server.url("none_such"))
 
 
@@ -165,7 +165,7 @@ def test_messages_of_an_open_store_hide_the_password(server, opened):
 
 
 def test_a_user_who_may_only_read_can_read(server, opened):
-    """Rights of the database hold: reading works, appending says who can help, and nothing is kept."""
+    """Rights of the database hold: reading works, appending says who can help, and nothing is stored."""
     place = server.new_database()
     opened(place).append(log_of("c", 2))
     execute(place, "DROP ROLE IF EXISTS reader")
@@ -182,8 +182,8 @@ def test_a_user_who_may_only_read_can_read(server, opened):
     execute(place, "DROP ROLE reader")
 
 
-def test_tables_that_are_not_as_they_were_are_told(server, opened):
-    """A table or column that somebody took away is damage, in one sentence; other refusals of the server are told as its own."""
+def test_tables_that_are_not_as_they_were_are_reported(server, opened):
+    """A table or column that somebody took away is damage, in one sentence; other refusals of the server are reported as its own."""
     place = server.new_database()
     store = opened(place)
     store.append(log_of("c", 1))
@@ -197,11 +197,11 @@ def test_tables_that_are_not_as_they_were_are_told(server, opened):
 
 
 def test_a_database_that_cannot_hold_every_character_is_refused(server):
-    """Cases need UTF-8; a database that would lose characters is refused before anything is kept."""
+    """Cases need UTF-8; a database that would lose characters is refused before anything is stored."""
     assert "has the encoding LATIN1, but UTF8 is needed" in shown(server.new_database("LATIN1"))
 
 
-def test_a_server_that_acknowledges_too_early_is_told_not_to(server, opened):
+def test_a_server_that_acknowledges_too_early_is_overridden(server, opened):
     """`synchronous_commit = off` in the settings of a database does not hold for cases."""
     place = server.new_database()
     server.execute(f"ALTER DATABASE {place.rpartition('/')[2]} SET synchronous_commit = off")

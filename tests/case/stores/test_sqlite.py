@@ -1,4 +1,4 @@
-"""What a file must stand: permissions, damage, full disks, and other things than stores."""
+"""The SQLite store with missing permissions, damage, full disks, and files that are not stores."""
 
 from __future__ import annotations
 
@@ -84,8 +84,8 @@ def test_a_store_is_one_file(tmp_path, opened):
     assert sorted(path.name for path in tmp_path.iterdir()) == ["cases.sqlite", "copy.sqlite"]
 
 
-def test_what_is_no_store_is_refused_and_left_alone(tmp_path, opened):
-    """A text, another program's database and a folder are told apart, and stay as they are."""
+def test_a_file_that_is_not_a_store_is_refused_and_left_alone(tmp_path, opened):
+    """A text, another program's database and a folder are distinguished, and stay as they are."""
     text, other = tmp_path / "notes.txt", tmp_path / "other.sqlite"
     text.write_text("not a database, but long enough to have a header of a hundred bytes if it were one, which it is not" * 9)
     execute(str(other), "CREATE TABLE events (x)")
@@ -120,7 +120,7 @@ def test_an_empty_file_is_an_empty_store(tmp_path, opened):
     assert verify_case(store, "c") == []
 
 
-def test_a_truncated_file_is_told_at_every_length(tmp_path, opened):
+def test_a_truncated_file_is_reported_at_every_length(tmp_path, opened):
     """A file that lost its end is refused when it is opened, and is not made worse."""
     path = tmp_path / "cases.sqlite"
     whole = filled(path, 200)
@@ -135,7 +135,7 @@ def test_a_truncated_file_is_told_at_every_length(tmp_path, opened):
 
 
 def test_overwritten_bytes_never_pass_for_a_case(tmp_path):
-    """Whatever is written over a page, the case comes out as it was, or somebody is told; never another exception."""
+    """Whatever is written over a page, the case comes out as it was, or an error is raised; never another exception."""
     path = tmp_path / "cases.sqlite"
     whole = filled(path, 100)
     log = log_of("c", 100)
@@ -177,7 +177,7 @@ def test_a_file_that_can_only_be_read_can_be_read(open_folder):
         store.close()
 
 
-def test_a_file_that_cannot_be_read_is_told(open_folder):
+def test_a_file_that_cannot_be_read_is_reported(open_folder):
     """Without the right to read, or to enter or write the folder, one sentence says so."""
     path = open_folder / "cases.sqlite"
     filled(path)
@@ -223,11 +223,11 @@ def fill(place: Path, limit: int) -> str:
 def test_a_file_that_may_not_grow_loses_nothing(tmp_path, opened):
     """At the limit of the system, the append says so; every event before it is there, and the next ones find room again."""
     path = tmp_path / "cases.sqlite"
-    said = fill(path, 300_000)
+    message = fill(path, 300_000)
 
-    assert "cases.sqlite: cannot " in said
-    assert "\nhint: " in said
-    kept = int(said.split()[-3])
+    assert "cases.sqlite: cannot " in message
+    assert "\nhint: " in message
+    kept = int(message.split()[-3])
     assert kept > 20
     store = opened(str(path))
     store.append([append(store.events("c"), "c", AT, "tried", {})])
@@ -243,10 +243,10 @@ def test_a_full_disk_loses_nothing(tmp_path, opened):
     if os.geteuid() != 0 or subprocess.run([mount, "-t", "tmpfs", "-o", "size=1m", "none", str(disk)], capture_output=True).returncode:
         pytest.skip("only root may mount a small disk, and not in every container")
     try:
-        said = fill(disk / "cases.sqlite", 0)
-        assert "cases.sqlite: cannot grow: the disk is full\nhint: nothing was saved, and the existing data is intact" in said
+        message = fill(disk / "cases.sqlite", 0)
+        assert "cases.sqlite: cannot grow: the disk is full\nhint: nothing was saved, and the existing data is intact" in message
         store = opened(str(disk / "cases.sqlite"))
-        assert store.head("c")[0] == int(said.split()[-3]) > 50
+        assert store.head("c")[0] == int(message.split()[-3]) > 50
         assert verify_case(store, "c") == []
         store.close()
     finally:

@@ -1,4 +1,4 @@
-"""What every store of cases holds, on SQLite and on PostgreSQL."""
+"""The behaviour of every case store, on SQLite and on PostgreSQL."""
 
 from __future__ import annotations
 
@@ -64,8 +64,8 @@ def test_every_body_survives(store, bodies, piece, summary):
     assert next(row.summary for row in store.cases() if row.case == case) == summary
 
 
-def test_reading_makes_nothing(place, store):
-    """A store that nobody wrote to is empty, and stays unmade."""
+def test_reading_creates_nothing(place, store):
+    """A store that nobody wrote to is empty, and is not created."""
     assert store.cases() == ()
     with pytest.raises(UnknownCase, match="unknown case `c`\nhint: it has no cases yet"):
         store.events("c")
@@ -78,7 +78,7 @@ def test_reading_makes_nothing(place, store):
         assert not Path(place).exists()
 
 
-def test_an_unknown_case_is_told_with_the_nearest(store):
+def test_an_unknown_case_is_reported_with_the_nearest(store):
     """Every way to ask for a case says which one was meant."""
     store.append(log_of("mail-2026-11", 1))
     for ask in (store.events, store.head, store.contents_of):
@@ -106,8 +106,8 @@ def test_listing_reads_no_events(place, store):
 
 
 @pytest.mark.parametrize("known", [0, 2])
-def test_of_two_writers_the_second_is_told(place, store, opened, known):
-    """Who saw the same log and comes second gets `CaseConflict`; events, summary and contents of the second are not kept."""
+def test_of_two_writers_the_second_is_reported(place, store, opened, known):
+    """The second of two writers who read the same log gets `CaseConflict`; events, summary and contents of the second are not stored."""
     start = log_of("c", known)
     if start:
         store.append(start)
@@ -132,8 +132,8 @@ def test_of_two_writers_the_second_is_told(place, store, opened, known):
     assert verify_case(store, "c") == []
 
 
-def test_only_pieces_of_a_log_are_kept(store):
-    """Nothing, an unsealed event, a gap, two cases at once: refused, and nothing is kept."""
+def test_only_pieces_of_a_log_are_stored(store):
+    """Nothing, an event with a wrong hash, a gap, two cases at once: refused, and nothing is stored."""
     log, stranger = log_of("c", 4), log_of("d", 1)
     for wrong in ([], [log[0]._replace(kind="changed")], [log[0], log[2]], [log[1], log[0]], [log[0], *stranger], [log[2]]):
         with pytest.raises(StoreError):
@@ -146,7 +146,7 @@ def test_only_pieces_of_a_log_are_kept(store):
 
 
 def test_contents_come_with_the_events_that_name_them(place, store):
-    """A content is kept once, in the same step as its event, and belongs to every case that names it."""
+    """A content is stored once, in the same step as its event, and belongs to every case that names it."""
     data = b"policy: " * 10_000
     digest = sha256(data).hexdigest()
     event = append([], "c", AT, "opened", {"packs": {"kb810986": digest}, "evidence": "0" * 64})
@@ -163,14 +163,14 @@ def test_contents_come_with_the_events_that_name_them(place, store):
 
 
 def test_a_content_under_a_false_digest_is_refused(store):
-    """What is kept under a digest has that digest."""
+    """What is stored under a digest has that digest."""
     with pytest.raises(StoreError, match="the data has a different digest"):
         store.append(log_of("c", 1), None, {"0" * 64: b"x"})
 
     assert store.cases() == ()
 
 
-def test_a_changed_or_lost_content_is_told(place, store):
+def test_a_changed_or_lost_content_is_reported(place, store):
     """Bytes that are no longer those of the digest never come out, and `verify_case` names them."""
     data = {sha256(text).hexdigest(): text for text in (b"one", b"two")}
     first, second = data
@@ -187,7 +187,7 @@ def test_a_changed_or_lost_content_is_told(place, store):
 
 @pytest.mark.parametrize("table", TABLES)
 @pytest.mark.parametrize("way", ["change", "remove", "replace"])
-def test_the_database_itself_refuses_to_change_what_was_kept(place, store, table, way):
+def test_the_database_itself_refuses_to_change_what_was_stored(place, store, table, way):
     """Not even the database's own tools change or remove by mistake what was appended."""
     digest = store.save_content(b"x")
     log = (append([], "c", AT, "opened", {"content": digest}),)
@@ -217,7 +217,7 @@ def test_a_head_never_goes_back(place, store, statement):
 
 
 @pytest.mark.parametrize(
-    ("statement", "said"),
+    ("statement", "message"),
     [
         ("UPDATE {schema}events SET body = '{}' WHERE number = 2", "event 2 of case `c` was changed"),
         ("UPDATE {schema}events SET at = '2026-11-25T15:46:01Z' WHERE number = 2", "event 2 of case `c` was changed"),
@@ -227,19 +227,21 @@ def test_a_head_never_goes_back(place, store, statement):
         ("UPDATE {schema}events SET number = 7 WHERE number = 2", "event 2 is missing before event 3"),
     ],
 )
-def test_what_somebody_changed_below_the_store_is_found(place, store, statement, said):
+def test_what_somebody_changed_below_the_store_is_found(place, store, statement, message):
     """With every trigger out of the way, `verify_case` still finds and names the change."""
     store.append(log_of("c", 3))
     tamper(place, statement)
 
-    assert said in "\n".join(str(problem) for problem in verify_case(store, "c"))
+    assert message in "\n".join(str(problem) for problem in verify_case(store, "c"))
 
 
 def test_an_event_put_in_below_the_store_is_found(place, store):
-    """An event that was sealed rightly but never appended is found by the head."""
+    """An event that has a correct hash but never appended is found by the head."""
     log = log_of("c", 2)
     store.append(log[:1])
-    values = ", ".join(f"'{part}'" for part in ("c", 2, AT, "tried", '{"number":2,"rate":0.05,"said":""}', log[1].previous, log[1].digest))
+    values = ", ".join(
+        f"'{part}'" for part in ("c", 2, AT, "tried", '{"number":2,"rate":0.05,"message":""}', log[1].previous, log[1].digest)
+    )
     tamper(place, f"INSERT INTO {{schema}}events VALUES ({values})")
 
     assert store.events("c") == log
@@ -257,8 +259,8 @@ def test_nothing_is_added_to_a_log_whose_end_was_changed(place, store):
 
 
 @pytest.mark.parametrize("body", ["not JSON", "[]", '{"a":1,"a":2}', '{"a":NaN}'])
-def test_a_body_that_is_no_body_is_told(place, store, body):
-    """A row that is no event gives a sentence with the place, the event and the case."""
+def test_an_invalid_body_is_reported(place, store, body):
+    """A row that is not an event gives a sentence with the place, the event and the case."""
     store.append(log_of("c", 2))
     tamper(place, f"UPDATE {{schema}}events SET body = '{body}' WHERE number = 2")
 
@@ -286,7 +288,7 @@ def test_a_later_schema_is_refused_and_left_alone(place, store, opened):
 
 
 def test_a_locked_store_says_so(place, store, opened):
-    """Who cannot get in within the time is told, and gets in when the other is done."""
+    """A writer that times out gets an error, and succeeds once the other has finished."""
     log = log_of("c", 2)
     store.append(log[:1])
     hasty = opened(place, busy_s=0.2)
@@ -308,15 +310,15 @@ def test_a_locked_store_says_so(place, store, opened):
 def test_writers_at_once_lose_nothing(place, opened):
     """Processes that begin at once with an empty store and repeat what they are refused end with every event of each, once."""
     writers = [writer(place, "c", name, 15, 2) for name in ("one", "two", "three")]
-    said = [process.communicate(timeout=300) for process in writers]
+    message = [process.communicate(timeout=300) for process in writers]
 
-    assert "".join(errors[-400:] for _, errors in said) == ""
+    assert "".join(errors[-400:] for _, errors in message) == ""
     log = opened(place).events("c")
     assert Counter((event.body["by"], event.body["turn"], event.body["part"]) for event in log) == Counter(
         (name, turn, part) for name in ("one", "two", "three") for turn in range(15) for part in range(2)
     )
     assert verify_case(opened(place), "c") == []
-    acknowledged = {int(line) for out, _ in said for line in out.split() if line.isdigit()}
+    acknowledged = {int(line) for out, _ in message for line in out.split() if line.isdigit()}
     assert acknowledged == set(range(2, 91, 2))
 
 
@@ -351,7 +353,7 @@ def test_a_killed_writer_loses_no_acknowledged_event(place, opened):
     assert acknowledged > 20
 
 
-def test_the_default_store_lies_in_the_data_folder_of_the_user():
+def test_the_default_store_is_in_the_data_folder_of_the_user():
     """What the environment names comes first, then the XDG data folder (an absolute one), then the home folder."""
     assert default_store({"SUPPORTABLE_STORE": "x.sqlite", "HOME": "/h"}) == "x.sqlite"
     assert default_store({"XDG_DATA_HOME": "/data", "HOME": "/h"}) == "/data/supportable/cases.sqlite"

@@ -1,7 +1,6 @@
-"""Cases as files: one case whole, as lines of JSON, to move it between stores or to hand it over.
+"""Exports and imports a whole case as JSON lines, to move it between stores or to hand it over.
 
-In: a store and a case, or lines. Out: lines, or a case in a store. What one would get wrong: nothing in the file vouches for the
-file; the chain shows that it is whole, but who made it is known only from a receipt that travelled another way.
+The hash chain shows that a file is complete, but not who wrote it. That takes a receipt sent through another channel.
 """
 
 from __future__ import annotations
@@ -17,13 +16,13 @@ from supportable.case.stores.store import CaseStore, Removal, files_only_of
 from supportable.errors import CaseFileError, EventError, Place, Problem, UnknownCase
 
 FORMAT, VERSION = "supportable case", 2
-"""Version 2 has texts beside events, or events without what was removed; a case without either is written as version 1."""
+"""Version 2 has texts stored apart from events, or erased events; a case with neither is written as version 1."""
 
 _HEADER: dict[str, type] = {"format": str, "version": int, "case": str, "events": int, "head": str, "contents": list}
 
 
 class Imported(NamedTuple):
-    """What became of a file: its case, the number of its events, whether all were there; `before` are those of a case that it continues."""
+    """The result of an import: the case, its number of events, whether the store had them all already, and how many it had `before`."""
 
     case: str
     number: int
@@ -32,7 +31,7 @@ class Imported(NamedTuple):
 
 
 class _Lines:
-    """What the lines of a file hold, and every problem found on the way."""
+    """The parsed lines of a file, and every problem found in them."""
 
     def __init__(self, place: Place) -> None:
         self._file = place.file
@@ -45,12 +44,12 @@ class _Lines:
     def at(self, line: int) -> Place:
         return Place(self._file, line)
 
-    def tell(self, line: int, message: str, hint: str | None = None) -> None:
+    def report(self, line: int, message: str, hint: str | None = None) -> None:
         self.problems.append(Problem(message, self.at(line), hint))
 
 
 def export_case(store: CaseStore, case: str) -> Iterator[str]:
-    """Write a case as lines without line ends: what it is, its contents, its events; the same lines from every store."""
+    """Yield the lines of a case without line ends: header, contents, events. Every store gives the same lines."""
     # Contents after the events: another writer may add to both meanwhile, and each event must find its contents.
     events = store.events(case)
     digests = store.contents_of(case)
@@ -69,11 +68,11 @@ def import_case(
     place: Place,
     summarise: Callable[[Sequence[Event], Mapping[str, bytes]], Mapping[str, Any]] | None = None,
 ) -> Imported:
-    """Keep an exported case, after everything in it was checked: all of it or nothing.
+    """Check an exported case, and store all of it or nothing.
 
-    A case that the store has with the same events is left as it is; one that the file continues goes on. `summarise` gives what lists
-    show of it. Raises `CaseFileError` with every problem, and its line, when the file is not a whole case or the store has another of
-    that name.
+    A case that the store has with the same events is not changed; one that the file continues gets the new events. `summarise` returns its
+    summary for lists. Raises `CaseFileError` with every problem and its line if the file is incomplete, or if the store has a different
+    case of that name.
     """
     read = _read(lines, place)
     if read.problems:
@@ -100,7 +99,7 @@ def import_case(
 
 
 def _removal(kept: Sequence[Event], events: Sequence[Event]) -> Removal:
-    """Return what a continuation has removed of the events that are kept: it goes here, too."""
+    """Return what the new events erased from the stored ones, so that it is erased here too."""
     new = events[len(kept) :]
     named = {number for event in new if event.kind == REMOVAL for number in event.body.get("events", ())}
     gone = [(old, other) for old, other in zip(kept, events, strict=False) if old.number in named]
@@ -121,7 +120,7 @@ def _read(lines: Iterable[str], place: Place) -> _Lines:
     count = 0
     for count, line in enumerate(lines, start=1):
         if not line.strip():
-            read.tell(count, "the line is empty")
+            read.report(count, "the line is empty")
             continue
         try:
             written = parse(line)
@@ -133,12 +132,12 @@ def _read(lines: Iterable[str], place: Place) -> _Lines:
                 read.events.append(event_of(written))
                 read.places.append(read.at(count))
         except EventError as error:
-            read.tell(count, error.message, error.hint)
+            read.report(count, error.message, error.hint)
         if count == 1 and read.problems:
             # What follows cannot be understood without the first line.
             return read
     if count == 0:
-        read.tell(1, "the file is empty, not an exported case")
+        read.report(1, "the file is empty, not an exported case")
     elif not read.problems:
         _check_whole(read)
     return read
@@ -173,20 +172,20 @@ def _take_content(read: _Lines, written: dict[str, Any]) -> None:
 
 
 def _check_whole(read: _Lines) -> None:
-    """Compare events and contents with what the first line promises, and the log with itself."""
+    """Compare events and contents with the header, and check the hash chain."""
     header = read.header
     if not read.events:
-        read.tell(1, "the file has no events")
+        read.report(1, "the file has no events")
         return
     if len(read.events) != header["events"]:
-        read.tell(1, f"{header['events']} events are declared in the header, but the file has {len(read.events)}")
+        read.report(1, f"{header['events']} events are declared in the header, but the file has {len(read.events)}")
     if read.events[0].case != header["case"]:
-        read.tell(1, f"the header names the case `{header['case']}`, but the events belong to `{read.events[0].case}`")
+        read.report(1, f"the header names the case `{header['case']}`, but the events belong to `{read.events[0].case}`")
     if read.events[-1].digest != header["head"]:
-        read.tell(1, f"the last event does not match the header: its digest is not `{header['head']}`")
-    promised = {digest for digest in header["contents"] if isinstance(digest, str)}
-    for digest in sorted(promised - read.contents.keys()):
-        read.tell(1, f"the content `{digest}` is listed in the header, but missing")
-    for digest in sorted(read.contents.keys() - promised):
-        read.tell(1, f"the content `{digest}` is not listed in the header")
+        read.report(1, f"the last event does not match the header: its digest is not `{header['head']}`")
+    listed = {digest for digest in header["contents"] if isinstance(digest, str)}
+    for digest in sorted(listed - read.contents.keys()):
+        read.report(1, f"the content `{digest}` is listed in the header, but missing")
+    for digest in sorted(read.contents.keys() - listed):
+        read.report(1, f"the content `{digest}` is not listed in the header")
     read.problems.extend(check_log(read.events, places=read.places))

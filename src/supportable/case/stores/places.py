@@ -1,7 +1,4 @@
-"""The place of a store of cases: where it is when nobody says, and which kind a path or URL names.
-
-In: a path, a URL, the environment. Out: an open store. A kind of store is imported when its place is named.
-"""
+"""Finds the default case store, and opens a store by its path or URL. Each kind of store is imported only when it is used."""
 
 from __future__ import annotations
 
@@ -17,7 +14,7 @@ _SCHEME = re.compile(r"[a-zA-Z][a-zA-Z0-9+.-]+://")
 
 
 def default_store(environment: Mapping[str, str]) -> str:
-    """Say where cases are kept when nobody names a place: `SUPPORTABLE_STORE`, else a file in the user's data folder.
+    """Return the default location of cases: `SUPPORTABLE_STORE`, or else a file in the user's data folder.
 
     >>> default_store({"HOME": "/home/eva"})
     '/home/eva/.local/share/supportable/cases.sqlite'
@@ -32,7 +29,7 @@ def default_store(environment: Mapping[str, str]) -> str:
 
 
 def open_store(where: str, busy_s: float = BUSY_S) -> CaseStore:
-    """Open the store at a path (SQLite) or a URL `postgresql://...`; a file that is not there yet is made by the first write."""
+    """Open the store at a path (SQLite) or a URL `postgresql://...`. A missing file is created by the first write."""
     if where.startswith(("postgresql://", "postgres://")):
         from supportable.case.stores.postgresql import PostgresqlStore
 

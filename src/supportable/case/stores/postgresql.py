@@ -1,8 +1,6 @@
-"""Cases in a PostgreSQL database, for those who share them: the same laws as in a file.
+"""The case store in a PostgreSQL database, for sharing. It behaves like the SQLite store, and belongs to the thread that opened it.
 
-In: additions to logs. Out: the logs. What one would get wrong: no message here repeats what libpq says about a URL, because
-a password that was not percent-encoded ends up in what libpq takes for the host; and when the server goes away during a
-commit, nobody here knows whether it was kept, so the message says to look. A store belongs to the thread that opened it.
+If the connection is lost during a commit, the outcome is unknown, so the error tells the user to check the case.
 """
 
 from __future__ import annotations
@@ -92,36 +90,36 @@ CREATE TRIGGER {table}_never_change BEFORE UPDATE OR TRUNCATE ON supportable.{ta
 CREATE TRIGGER {table}_go_after_removal BEFORE DELETE ON supportable.{table}
 FOR EACH ROW EXECUTE FUNCTION supportable.only_after_removal();
 """
-"""Names and free texts beside the events, so that they can go; nothing goes before an event says so."""
+"""Names and free text are stored apart from the events, so that they can be erased, but only after an event records it."""
 MIGRATIONS = (
     _TABLES + "".join(_ONLY_ADDED.format(table=table) for table in ("events", "contents", "case_contents")),
     _TEXTS + "".join(_GO_AFTER_REMOVAL.format(table=table) for table in ("contents", "case_contents")),
 )
-"""Step n leads from schema n to schema n + 1; a released step never changes. Texts, not `jsonb`: a body is its bytes."""
+"""Step n migrates schema n to schema n + 1; a released step never changes. Bodies are text, not `jsonb`, because their bytes are hashed."""
 
-_EVERY_WRITER_HERE = 0x737570706F7274
-"""The advisory lock of those who make or change the schema ("support" in ASCII)."""
+_MIGRATION_LOCK = 0x737570706F7274
+"""The advisory lock for creating or migrating the schema ("support" in ASCII)."""
 
 _READING = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
 _WRITING = "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE"
 
-_KEPT_NOTHING = "nothing was saved, and the existing data is intact"
-_UNSURE = "check the case: the last entry was saved completely or not at all"
-_SAID = {
+_NOTHING_SAVED = "nothing was saved, and the existing data is intact"
+_OUTCOME_UNKNOWN = "check the case: the last entry was saved completely or not at all"
+_MESSAGES = {
     "55P03": ("is locked by another program", "try again when it has finished"),
-    "25006": ("is read-only", f"{_KEPT_NOTHING}; specify the server that accepts writes"),
+    "25006": ("is read-only", f"{_NOTHING_SAVED}; specify the server that accepts writes"),
     "42501": ("permission denied for this user", "have its administrator grant the rights on the schema `supportable`"),
-    "53100": ("cannot grow: the disk of the server is full", f"{_KEPT_NOTHING}; free some space, then try again"),
-    "54000": ("cannot store a value this large", _KEPT_NOTHING),
-    "57014": ("the operation was cancelled", f"{_KEPT_NOTHING}; try again"),
+    "53100": ("cannot grow: the disk of the server is full", f"{_NOTHING_SAVED}; free some space, then try again"),
+    "54000": ("cannot store a value this large", _NOTHING_SAVED),
+    "57014": ("the operation was cancelled", f"{_NOTHING_SAVED}; try again"),
 }
 """By SQLSTATE (PostgreSQL manual, appendix A)."""
 _DAMAGED = ("XX", "42", "22")
-"""Classes of SQLSTATE that tell of broken pages, of tables that are not as the schema says, and of values that cannot be."""
+"""The SQLSTATE classes for corrupt pages, tables that differ from the schema, and invalid values."""
 
 
 class PostgresqlStore:
-    """A store in the schema `supportable` of a database, which the first write makes; until then it is an empty store."""
+    """A store in the schema `supportable`, which the first write creates. With a `pool` it borrows a connection for each operation."""
 
     def __init__(self, url: str, busy_s: float = BUSY_S, pool: Pool | None = None) -> None:
         try:
@@ -151,7 +149,7 @@ class PostgresqlStore:
         contents: Mapping[str, bytes] | None = None,
         removal: Removal = NOTHING,
     ) -> None:
-        """Keep events of one case, all or none; raises `CaseConflict` when another writer was first."""
+        """Store events of one case atomically; raises `CaseConflict` if another writer appended first."""
         added = addition(events, summary, contents)
         with self._writing() as connection:
             head = connection.execute("SELECT number, digest FROM supportable.cases WHERE id = %s FOR UPDATE", (added.case,)).fetchone()
@@ -165,12 +163,12 @@ class PostgresqlStore:
         """Return the log of a case."""
         with self._reading() as connection:
             self._head(connection, case)
-            # A store of before has no texts beside its events until it is written to.
+            # A store with schema 1 has no table `texts` until it is written to.
             beside = "salt, texts FROM supportable.events LEFT JOIN supportable.texts USING (case_id, number)"
             if _schema_version(connection, self._where) == 1:
                 beside = "NULL, NULL FROM supportable.events"
-            asked = f"SELECT case_id, number, at, kind, body, previous, digest, {beside} WHERE case_id = %s ORDER BY number"
-            rows = connection.execute(asked.encode(), (case,)).fetchall()
+            query = f"SELECT case_id, number, at, kind, body, previous, digest, {beside} WHERE case_id = %s ORDER BY number"
+            rows = connection.execute(query.encode(), (case,)).fetchall()
         return tuple(event_from_row(row, self._where) for row in rows)
 
     def head(self, case: str) -> tuple[int, str]:
@@ -184,12 +182,12 @@ class PostgresqlStore:
             if connection is None:
                 return ()
             # COLLATE "C" sorts by code point, as SQLite does.
-            asked = 'SELECT id, first_at, last_at, number, summary FROM supportable.cases ORDER BY id COLLATE "C"'
-            rows = connection.execute(asked).fetchall()
+            query = 'SELECT id, first_at, last_at, number, summary FROM supportable.cases ORDER BY id COLLATE "C"'
+            rows = connection.execute(query).fetchall()
         return tuple(row_of_case(row, self._where) for row in rows)
 
     def save_content(self, data: bytes) -> str:
-        """Keep bytes once and return their digest."""
+        """Store bytes once, and return their digest."""
         digest = sha256(data).hexdigest()
         with self._writing() as connection:
             _keep(connection, digest, zlib.compress(data))
@@ -198,19 +196,19 @@ class PostgresqlStore:
     def content(self, digest: str) -> bytes:
         """Return the bytes of that digest."""
         with self._reading() as connection:
-            asked = "SELECT compressed FROM supportable.contents WHERE digest = %s"
-            row = connection and connection.execute(asked, (digest,)).fetchone()
+            query = "SELECT compressed FROM supportable.contents WHERE digest = %s"
+            row = connection and connection.execute(query, (digest,)).fetchone()
         return content_from(row[0] if row else None, digest, self._where)
 
     def contents_of(self, case: str) -> tuple[str, ...]:
-        """List the digests of the contents that the events of a case name."""
+        """List the digests of the contents that the events of a case refer to."""
         with self._reading() as connection:
             self._head(connection, case)
-            asked = "SELECT digest FROM supportable.case_contents WHERE case_id = %s ORDER BY digest"
-            return tuple(digest for (digest,) in connection.execute(asked, (case,)))
+            query = "SELECT digest FROM supportable.case_contents WHERE case_id = %s ORDER BY digest"
+            return tuple(digest for (digest,) in connection.execute(query, (case,)))
 
     def close(self) -> None:
-        """Give the connection back."""
+        """Close the connection."""
         if self._open is not None:
             self._open.close()
             self._give_back()
@@ -225,8 +223,8 @@ class PostgresqlStore:
         row = connection and connection.execute("SELECT number, digest FROM supportable.cases WHERE id = %s", (case,)).fetchone()
         if row:
             return row[0], row[1]
-        kept = connection.execute('SELECT id FROM supportable.cases ORDER BY id COLLATE "C"').fetchall() if connection else ()
-        raise unknown_case(case, [name for (name,) in kept], self._where)
+        existing = connection.execute('SELECT id FROM supportable.cases ORDER BY id COLLATE "C"').fetchall() if connection else ()
+        raise unknown_case(case, [name for (name,) in existing], self._where)
 
     def _check_last(self, connection: Connection[Any], case: str, head: tuple[int, str]) -> None:
         """Refuse to write after an event that is no longer the one acknowledged."""
@@ -236,13 +234,13 @@ class PostgresqlStore:
 
     @contextmanager
     def _reading(self) -> Iterator[Any]:
-        """Give a connection inside one transaction, so that what is read belongs together; `None` while there is no store."""
+        """Yield a connection in one transaction, so that reads are consistent; `None` if the store does not exist yet."""
         with self._explain_errors(), self._transaction(_READING) as connection:
             yield connection if _schema_version(connection, self._where) else None
 
     @contextmanager
     def _writing(self) -> Iterator[Connection[Any]]:
-        """Give a connection inside one transaction, which is kept when the block ends well."""
+        """Yield a connection in one transaction, and commit unless the block raises."""
         with self._explain_errors():
             if _schema_version(self._connection(), self._where) < len(MIGRATIONS):
                 self._migrate(self._connection())
@@ -251,16 +249,16 @@ class PostgresqlStore:
                 yield connection
 
     def _migrate(self, connection: Connection[Any]) -> None:
-        """Lead the schema to this program's, one program at a time.
+        """Migrate to the current schema, one program at a time.
 
-        The lock is the session's, taken before the transaction begins: within one, a server goes on not seeing the schema
-        that another session made while this one waited (its catalogue cache is brought up to date when a transaction begins).
+        The lock is a session lock, taken before the transaction begins. PostgreSQL refreshes its catalogue cache when a transaction begins,
+        so a lock inside it could miss the schema that another session created during the wait.
         """
         try:
-            connection.execute("SELECT pg_advisory_lock(%s)", (_EVERY_WRITER_HERE,))
+            connection.execute("SELECT pg_advisory_lock(%s)", (_MIGRATION_LOCK,))
             with self._transaction(_WRITING):
                 migrate(connection, self._where)
-            connection.execute("SELECT pg_advisory_unlock(%s)", (_EVERY_WRITER_HERE,))
+            connection.execute("SELECT pg_advisory_unlock(%s)", (_MIGRATION_LOCK,))
         except (StoreError, self._psycopg.errors.UniqueViolation, self._psycopg.errors.DeadlockDetected):
             self.close()  # releases the lock; `_explain_errors` closes the connection after other errors
             raise
@@ -281,7 +279,7 @@ class PostgresqlStore:
 
     @contextmanager
     def _explain_errors(self) -> Iterator[None]:
-        """Turn what the server says into one sentence; a connection that failed is given up, so that the next use starts clean."""
+        """Convert psycopg's errors to `StoreError`, and close a failed connection so that the next use starts clean."""
         errors = self._psycopg.errors
         try:
             yield
@@ -293,21 +291,21 @@ class PostgresqlStore:
         except (self._psycopg.OperationalError, self._psycopg.DatabaseError) as error:
             gone = self._open is None or self._open.broken or self._open.closed or (error.sqlstate or "").startswith("57P")
             self.close()
-            if error.sqlstate in _SAID:
-                what, hint = _SAID[error.sqlstate]
+            if error.sqlstate in _MESSAGES:
+                what, hint = _MESSAGES[error.sqlstate]
                 waited = f" (waited {self._busy_s:g} s)" if error.sqlstate == "55P03" else ""
                 raise StoreError(f"{self._where}: {what}{waited}", hint=hint) from None
             if gone:
-                raise StoreError(f"{self._where}: the connection to the server was lost", hint=_UNSURE) from None
-            said = error.diag.message_primary or type(error).__name__
+                raise StoreError(f"{self._where}: the connection to the server was lost", hint=_OUTCOME_UNKNOWN) from None
+            reason = error.diag.message_primary or type(error).__name__
             if (error.sqlstate or "")[:2] in _DAMAGED:
-                raise damaged(self._where, f"is damaged, or not a case store: {said}") from None
-            raise StoreError(f"{self._where}: the server reported an error: {said}", hint=_UNSURE) from None
+                raise damaged(self._where, f"is damaged, or not a case store: {reason}") from None
+            raise StoreError(f"{self._where}: the server reported an error: {reason}", hint=_OUTCOME_UNKNOWN) from None
         finally:
             self._give_back()
 
     def _connection(self) -> Connection[Any]:
-        """Return the connection, made anew where there is none or the last one failed."""
+        """Return the connection; connect if there is none or the last one failed."""
         if self._open is not None and not self._open.closed:
             return self._open
         self.close()

@@ -1,9 +1,8 @@
-"""Cases in one SQLite file: nothing to start, and the file is all there is to copy.
+"""The case store in one SQLite file. A store belongs to the thread that opened it.
 
-In: additions to logs. Out: the logs. What one would get wrong: the journal is a rollback journal, not a write-ahead log, and
-`synchronous` is EXTRA, not FULL. So every acknowledged event is in the one file, whoever copies it and however the program
-ended; and the deletion of the journal, which is what commits, is itself on the disk before an event is acknowledged
-(sqlite.org/pragma.html#pragma_synchronous). A store belongs to the thread that opened it.
+The journal is a rollback journal, not a write-ahead log, so every acknowledged event is in the one file, whoever copies it and however the
+program ended. `synchronous` is EXTRA, not FULL, so the deletion of the journal, which is the commit, is on the disk before an event is
+acknowledged (sqlite.org/pragma.html#pragma_synchronous).
 """
 
 from __future__ import annotations
@@ -45,7 +44,7 @@ CREATE TRIGGER {table}_never_replaced BEFORE INSERT ON {table}
 WHEN EXISTS (SELECT 1 FROM {table} WHERE {same})
 BEGIN SELECT RAISE(ABORT, '{table} are only added'); END;
 """
-"""No word of a user is in it. The third is for `INSERT OR REPLACE`, which deletes without asking the triggers of deletion."""
+"""Formatted with our own names only. The third trigger is for `INSERT OR REPLACE`, which deletes without firing delete triggers."""
 
 _TABLES = """
 CREATE TABLE supportable_store (version INTEGER NOT NULL);
@@ -94,7 +93,7 @@ CREATE TRIGGER case_contents_never_go BEFORE DELETE ON case_contents
 WHEN NOT EXISTS (SELECT 1 FROM events WHERE case_id = OLD.case_id AND kind = 'removed')
 BEGIN SELECT RAISE(ABORT, 'case_contents are only added'); END;
 """
-"""Names and free texts beside the events, so that they can go; nothing goes before an event says so."""
+"""Names and free text are stored apart from the events, so that they can be erased, but only after an event records it."""
 
 MIGRATIONS = (
     _TABLES
@@ -103,7 +102,7 @@ MIGRATIONS = (
     + _ONLY_ADDED.format(table="case_contents", same="case_id = NEW.case_id AND digest = NEW.digest"),
     _TEXTS,
 )
-"""Step n leads from schema n to schema n + 1; a released step never changes."""
+"""Step n migrates schema n to schema n + 1; a released step never changes."""
 
 _PRAGMAS = (
     "PRAGMA synchronous = EXTRA",
@@ -114,17 +113,17 @@ _PRAGMAS = (
     "PRAGMA trusted_schema = OFF",
 )
 
-_KEPT_NOTHING = "nothing was saved, and the existing data is intact"
-_SAID = {
+_NOTHING_SAVED = "nothing was saved, and the existing data is intact"
+_MESSAGES = {
     sqlite3.SQLITE_BUSY: ("is locked by another program", "try again when it has finished"),
     sqlite3.SQLITE_LOCKED: ("is locked by another program", "try again when it has finished"),
-    sqlite3.SQLITE_READONLY: ("is read-only", f"{_KEPT_NOTHING}; check the write permission on the file and its folder"),
-    sqlite3.SQLITE_FULL: ("cannot grow: the disk is full", f"{_KEPT_NOTHING}; free some space, then try again"),
+    sqlite3.SQLITE_READONLY: ("is read-only", f"{_NOTHING_SAVED}; check the write permission on the file and its folder"),
+    sqlite3.SQLITE_FULL: ("cannot grow: the disk is full", f"{_NOTHING_SAVED}; free some space, then try again"),
     sqlite3.SQLITE_IOERR: (
         "cannot be read or written: disk I/O error",
         "check the disk (full? unplugged?), then the case: the last entry was saved completely or not at all",
     ),
-    sqlite3.SQLITE_TOOBIG: ("cannot store a value this large", _KEPT_NOTHING),
+    sqlite3.SQLITE_TOOBIG: ("cannot store a value this large", _NOTHING_SAVED),
     sqlite3.SQLITE_CANTOPEN: ("cannot be opened", "check the permissions on the file and its folder"),
     sqlite3.SQLITE_PERM: ("cannot be opened", "check the permissions on the file and its folder"),
     sqlite3.SQLITE_NOTADB: ("is not a case store", "specify another file; this one was not changed"),
@@ -132,20 +131,20 @@ _SAID = {
 
 
 class SqliteStore:
-    """A store in a file, which the first write makes; until then it is an empty store."""
+    """A store in a file, which the first write creates; until then the store is empty."""
 
     def __init__(self, path: Path, busy_s: float = BUSY_S) -> None:
         self._path, self._busy_s = path, busy_s
         self._where = str(path)
         self._open: sqlite3.Connection | None = None
         self._file: tuple[int, int] | None = None
-        if os.path.isdir(path):  # noqa: PTH112 - unlike `Path.is_dir`, it does not raise where a folder is closed to us
+        if os.path.isdir(path):  # noqa: PTH112 - unlike `Path.is_dir`, it does not raise for a folder that we cannot read
             raise StoreError(f"{self._where}: is a directory, not a case store", hint=f"specify a file, such as `{path / 'cases.sqlite'}`")
         try:
             with self._explain_errors():
                 self._reader()
         except StoreError:
-            self._give_up()
+            self._disconnect()
             raise
 
     def create(self) -> None:
@@ -160,7 +159,7 @@ class SqliteStore:
         contents: Mapping[str, bytes] | None = None,
         removal: Removal = NOTHING,
     ) -> None:
-        """Keep events of one case, all or none; raises `CaseConflict` when another writer was first."""
+        """Store events of one case atomically; raises `CaseConflict` if another writer appended first."""
         added = addition(events, summary, contents)
         with self._writing() as connection:
             head = connection.execute("SELECT number, digest FROM cases WHERE id = ?", (added.case,)).fetchone()
@@ -174,12 +173,12 @@ class SqliteStore:
         """Return the log of a case."""
         with self._reading() as connection:
             self._head(connection, case)
-            # A store of before has no texts beside its events until it is written to.
+            # A store with schema 1 has no table `texts` until it is written to.
             beside = "salt, texts FROM events LEFT JOIN texts USING (case_id, number)"
             if self._version(connection) == 1:
                 beside = "NULL, NULL FROM events"
-            asked = f"SELECT case_id, number, at, kind, body, previous, digest, {beside} WHERE case_id = ? ORDER BY number"
-            rows = connection.execute(asked, (case,)).fetchall()
+            query = f"SELECT case_id, number, at, kind, body, previous, digest, {beside} WHERE case_id = ? ORDER BY number"
+            rows = connection.execute(query, (case,)).fetchall()
         return tuple(event_from_row(row, self._where) for row in rows)
 
     def head(self, case: str) -> tuple[int, str]:
@@ -196,7 +195,7 @@ class SqliteStore:
         return tuple(row_of_case(row, self._where) for row in rows)
 
     def save_content(self, data: bytes) -> str:
-        """Keep bytes once and return their digest."""
+        """Store bytes once, and return their digest."""
         digest = sha256(data).hexdigest()
         with self._writing() as connection:
             _keep(connection, digest, zlib.compress(data))
@@ -209,7 +208,7 @@ class SqliteStore:
         return content_from(row[0] if row else None, digest, self._where)
 
     def contents_of(self, case: str) -> tuple[str, ...]:
-        """List the digests of the contents that the events of a case name."""
+        """List the digests of the contents that the events of a case refer to."""
         with self._reading() as connection:
             self._head(connection, case)
             return tuple(
@@ -217,7 +216,7 @@ class SqliteStore:
             )
 
     def close(self) -> None:
-        """Give the file back."""
+        """Close the file."""
         if self._open is not None:
             self._open.close()
             self._open = None
@@ -226,8 +225,8 @@ class SqliteStore:
         row = connection and connection.execute("SELECT number, digest FROM cases WHERE id = ?", (case,)).fetchone()
         if row:
             return row[0], row[1]
-        kept = connection.execute("SELECT id FROM cases ORDER BY id").fetchall() if connection else ()
-        raise unknown_case(case, [str(name) for (name,) in kept], self._where)
+        existing = connection.execute("SELECT id FROM cases ORDER BY id").fetchall() if connection else ()
+        raise unknown_case(case, [str(name) for (name,) in existing], self._where)
 
     def _check_last(self, connection: sqlite3.Connection, case: str, head: tuple[int, str]) -> None:
         """Refuse to write after an event that is no longer the one acknowledged."""
@@ -237,7 +236,7 @@ class SqliteStore:
 
     @contextmanager
     def _reading(self) -> Iterator[Any]:
-        """Give a connection inside one transaction, so that what is read belongs together; `None` while there is no store."""
+        """Yield a connection in one transaction, so that reads are consistent; `None` if the store does not exist yet."""
         with self._explain_errors():
             connection = self._reader()
             if connection is None:
@@ -251,9 +250,9 @@ class SqliteStore:
 
     @contextmanager
     def _writing(self) -> Iterator[sqlite3.Connection]:
-        """Give a connection inside one transaction that no other writer is in; it is kept when the block ends well."""
+        """Yield a connection in a transaction that excludes other writers, and commit unless the block raises."""
         with self._explain_errors():
-            connection = self._reader() or self._made()
+            connection = self._reader() or self._create_file()
             connection.execute("BEGIN IMMEDIATE")
             try:
                 _migrate(connection, self._version(connection))
@@ -265,25 +264,25 @@ class SqliteStore:
 
     @contextmanager
     def _explain_errors(self) -> Iterator[None]:
-        """Turn what SQLite and the system say into one sentence; the connection is given up, so that the next use starts clean."""
+        """Convert errors of SQLite and the system to `StoreError`, and close the connection so that the next use starts clean."""
         try:
             yield
         except sqlite3.ProgrammingError:
-            raise  # a mistake of the caller, such as another thread
+            raise  # a bug in the caller, such as use from another thread
         except sqlite3.Error as error:
-            self._give_up()
+            self._disconnect()
             # The low byte is the primary code (sqlite.org/rescode.html).
             code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF
-            what, hint = _SAID.get(code, ("", ""))
+            what, hint = _MESSAGES.get(code, ("", ""))
             if not what:
                 raise damaged(self._where, f"is damaged: {error}") from None
             waited = f" (waited {self._busy_s:g} s)" if code == sqlite3.SQLITE_BUSY else ""
             raise StoreError(f"{self._where}: {what}{waited}", hint=hint) from None
         except OSError as error:
-            self._give_up()
-            raise StoreError(f"{self._where}: cannot be opened: {reason_of(error)}", hint=_SAID[sqlite3.SQLITE_PERM][1]) from None
+            self._disconnect()
+            raise StoreError(f"{self._where}: cannot be opened: {reason_of(error)}", hint=_MESSAGES[sqlite3.SQLITE_PERM][1]) from None
 
-    def _give_up(self) -> None:
+    def _disconnect(self) -> None:
         try:
             self.close()
         except sqlite3.Error:
@@ -293,9 +292,9 @@ class SqliteStore:
         """Return the connection, or `None` while there is no file, or only an empty one."""
         file = self._identity()
         if self._open is not None and file != self._file:
-            self._give_up()  # the file was moved or replaced: what is written to the old one, nobody would find
+            self._disconnect()  # the file was moved or replaced: writes to the old one would be lost
         if self._open is None and file is not None:
-            # mode=rw: SQLite itself never makes the file, which it would do with the permissions of the umask.
+            # mode=rw: SQLite itself never creates the file, which it would do with the permissions of the umask.
             address = f"file:{quote(str(self._path.absolute()))}?mode=rw"
             self._open = sqlite3.connect(address, uri=True, timeout=self._busy_s, isolation_level=None)
             self._file = file
@@ -313,38 +312,40 @@ class SqliteStore:
             return None
         return found.st_dev, found.st_ino
 
-    def _made(self) -> sqlite3.Connection:
-        """Make the file, for its owner alone, and its folders."""
+    def _create_file(self) -> sqlite3.Connection:
+        """Create the file and its folders, readable only by their owner."""
         for folder in reversed(self._path.absolute().parents):
             folder.mkdir(mode=0o700, exist_ok=True)
         try:
             os.close(os.open(self._path, os.O_CREAT | os.O_EXCL | os.O_RDWR, 0o600))
         except FileExistsError:
-            pass  # it was empty, or another writer was first, which the transaction sorts out
+            pass  # it was empty, or another writer was first, which the transaction resolves
         self._reader()
         if self._open is None:
             raise StoreError(f"{self._where}: was removed while it was being opened")
         return self._open
 
     def _check_whole(self, connection: sqlite3.Connection) -> None:
-        """Refuse a file that is shorter than it says; SQLite would notice only at the page that is missing."""
+        """Refuse a file that is shorter than its header states; SQLite would notice only when it reads the missing page."""
         connection.execute("BEGIN")
         try:
             self._version(connection)
-            said = connection.execute("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").fetchone()[0]
+            expected = connection.execute("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").fetchone()[0]
             found = self._path.stat().st_size
         finally:
             _roll_back(connection)
-        if found < said:
-            self._give_up()
-            raise damaged(self._where, f"is damaged: the file ends after {found} of {said} bytes")
+        if found < expected:
+            self._disconnect()
+            raise damaged(self._where, f"is damaged: the file ends after {found} of {expected} bytes")
 
     def _version(self, connection: sqlite3.Connection) -> int:
         """Return the version of the schema, 0 for an empty file; refuses files of other programs and of later versions."""
         tables = [name for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
         if VERSION_TABLE not in tables:
             if tables:
-                raise StoreError(f"{self._where}: is a database of another program, not a case store", hint=_SAID[sqlite3.SQLITE_NOTADB][1])
+                raise StoreError(
+                    f"{self._where}: is a database of another program, not a case store", hint=_MESSAGES[sqlite3.SQLITE_NOTADB][1]
+                )
             return 0
         version: int | None = connection.execute("SELECT CAST(max(version) AS INTEGER) FROM supportable_store").fetchone()[0]
         if version is None:
@@ -358,7 +359,7 @@ class SqliteStore:
 
 
 def _roll_back(connection: sqlite3.Connection) -> None:
-    """End a transaction; where even that fails, the journal is there, and whoever opens the file next does it."""
+    """Roll back. If that fails too, the journal remains, and the next program to open the file rolls back."""
     try:
         if connection.in_transaction:
             connection.execute("ROLLBACK")
@@ -367,7 +368,7 @@ def _roll_back(connection: sqlite3.Connection) -> None:
 
 
 def _migrate(connection: sqlite3.Connection, version: int) -> None:
-    """Lead a store from its schema to this program's, within the transaction that is open."""
+    """Migrate a store to the current schema in the open transaction."""
     for step in MIGRATIONS[version:]:
         # `executescript` would commit first.
         for statement in _statements(step):

@@ -1,7 +1,7 @@
-"""Where cases are kept: what every store of cases can do, and what all of them share.
+"""The interface of a case store, and the code that all stores share.
 
-In: sealed events, and the bytes they name by their digest. Out: the same, as acknowledged. What one would get wrong: a
-store keeps what it is given and hands it back; whether the log is whole is for `check_log` (or `verify_case`) to say.
+A store holds hash-chained events and the contents that they refer to by digest. It returns what it was given: `verify_case` checks that a
+log is intact.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from supportable.case.events import Event, canonical, check_log, event_of, is_se
 from supportable.errors import CaseConflict, EventError, Problem, StoreError, UnknownCase, nearest
 
 BUSY_S = 10.0
-"""How long a store waits for another writer before it says that it is locked."""
+"""How long a store waits for another writer before it reports that it is locked."""
 
 SUMMARY_OF_NOTHING = "{}"
 
@@ -32,11 +32,11 @@ class CaseRow(NamedTuple):
     number: int
     """The number of the last event, which is how many there are."""
     summary: Mapping[str, Any]
-    """What the last append that gave one gave: title, status, deployment, ..."""
+    """The latest summary that was stored: title, status, deployment, ..."""
 
 
 class Removal(NamedTuple):
-    """What an append takes away: the texts that lie beside events, the bodies of events that have none there, and contents."""
+    """What an append erases: the separately stored texts of events, the bodies of events without such texts, and contents."""
 
     texts: tuple[int, ...] = ()
     bodies: tuple[int, ...] = ()
@@ -52,18 +52,18 @@ class Addition(NamedTuple):
     case: str
     events: tuple[Event, ...]
     rows: tuple[tuple[str, int, str, str, str, str, str], ...]
-    """Case, number, at, kind, sealed body as canonical JSON, previous, digest."""
+    """Case, number, at, kind, hashed body as canonical JSON, previous, digest."""
     texts: tuple[tuple[str, int, str, str], ...]
-    """Case, number, salt, and what is sealed apart as canonical JSON."""
+    """Case, number, salt, and the separately hashed texts as canonical JSON."""
     summary: str | None
     contents: tuple[tuple[str, bytes], ...]
     """Digest and compressed bytes, by digest, so that two writers lock them in one order."""
     named: tuple[str, ...]
-    """Every digest that the events name, or that comes with them: where it is kept, it belongs to the case."""
+    """Every digest that the events mention or that comes with them; each that is stored belongs to the case."""
 
 
 class CaseStore(Protocol):
-    """A place that keeps the logs of cases. Logs only grow; all raise `StoreError` where the place fails them."""
+    """A store for the logs of cases. Logs are append-only. Every method raises `StoreError` if the storage fails."""
 
     def append(
         self,
@@ -72,10 +72,10 @@ class CaseStore(Protocol):
         contents: Mapping[str, bytes] | None = None,
         removal: Removal = NOTHING,
     ) -> None:
-        """Keep events of one case, all or none, with the contents they name and what lists show of the case.
+        """Store events of one case atomically, with their contents and the case's summary.
 
-        `removal` names what goes at the same moment; one of the events says so. Raises `CaseConflict` when another writer was first;
-        nothing is kept then. When it returns, everything is on the disk.
+        `removal` is erased in the same transaction; one of the events records that. Raises `CaseConflict` and stores nothing if another
+        writer appended first. When it returns, everything is on the disk.
         """
 
     def events(self, case: str) -> tuple[Event, ...]:
@@ -88,24 +88,24 @@ class CaseStore(Protocol):
         """List all cases by their ids, without reading their events."""
 
     def save_content(self, data: bytes) -> str:
-        """Keep bytes once and return their hex SHA-256."""
+        """Store bytes once, and return their hex SHA-256."""
 
     def content(self, digest: str) -> bytes:
-        """Return the bytes of that digest; raises when they are not kept, or are no longer those bytes."""
+        """Return the bytes with this digest; raises if they are missing or were changed."""
 
     def contents_of(self, case: str) -> tuple[str, ...]:
-        """List the digests of the contents that the events of a case name; raises `UnknownCase`."""
+        """List the digests of the contents that the events of a case refer to; raises `UnknownCase`."""
 
     def close(self) -> None:
-        """Give the place back; what was acknowledged stays."""
+        """Close the store."""
 
 
 def verify_case(store: CaseStore, case: str, head: str | None = None, count: int | None = None) -> list[Problem]:
-    """Check a case as it is kept: its log, its contents, and a receipt (digest and number of an event) if there is one."""
+    """Check a stored case: its log, its contents, and a receipt (digest and number of an event) if one is given."""
     kept, digest = store.head(case)
     events = store.events(case)
     problems = check_log(events, digest, kept)
-    # Between the two readings another writer may have added events, which is no problem.
+    # Another writer may have added events between the two reads.
     if len(events) > kept and len(events) > store.head(case)[0]:
         problems.append(Problem(f"event {kept + 1} of case `{case}` was never acknowledged: the store counts {kept}"))
     if head is not None or count is not None:
@@ -119,7 +119,7 @@ def verify_case(store: CaseStore, case: str, head: str | None = None, count: int
 
 
 def addition(events: Sequence[Event], summary: Mapping[str, Any] | None, contents: Mapping[str, bytes] | None) -> Addition:
-    """Bring what is to be appended into the form that stores write; refuses what is not a piece of one log."""
+    """Convert an append to the form that stores write; refuse events that are not a consecutive part of one log."""
     if not events:
         raise StoreError("there are no events to append")
     for before, event in zip((None, *events), events, strict=False):
@@ -150,7 +150,7 @@ def addition(events: Sequence[Event], summary: Mapping[str, Any] | None, content
 
 
 def check_first(addition: Addition, head: tuple[int, str] | None) -> None:
-    """Raise `CaseConflict` unless an addition follows the head that the store has now (`None`: no such case yet)."""
+    """Raise `CaseConflict` unless an addition follows the current head of the case, which is `None` for a new case."""
     number, digest = head or (0, "")
     first = addition.events[0]
     if (first.number, first.previous) == (number + 1, digest):
@@ -164,19 +164,19 @@ def check_first(addition: Addition, head: tuple[int, str] | None) -> None:
 
 
 def event_from_row(row: Sequence[Any], where: str) -> Event:
-    """Read an event as a store keeps it; `where` names the store if it cannot be read."""
+    """Parse a stored event; `where` names the store in errors."""
     case, number, at, kind, body, previous, digest, salt, texts = row
-    said = {"case": case, "number": number, "at": at, "kind": kind, "previous": previous, "digest": digest}
+    fields = {"case": case, "number": number, "at": at, "kind": kind, "previous": previous, "digest": digest}
     try:
         beside = {"salt": salt, "texts": parse(texts)} if salt is not None else {}
-        return event_of({**said, "body": parse(body), **beside})
+        return event_of({**fields, "body": parse(body), **beside})
     except (EventError, TypeError) as error:
         reason = error.message if isinstance(error, EventError) else "its body is not text"
         raise damaged(where, f"event {number} of case `{case}` cannot be read: {reason}") from None
 
 
 def row_of_case(row: Sequence[Any], where: str) -> CaseRow:
-    """Read a case as a store lists it."""
+    """Parse a row of the list of cases."""
     case, first_at, last_at, number, summary = row
     try:
         shown = parse(summary)
@@ -188,7 +188,7 @@ def row_of_case(row: Sequence[Any], where: str) -> CaseRow:
 
 
 def content_from(compressed: bytes | None, digest: str, where: str) -> bytes:
-    """Give the bytes of a content back, or say that the store has none, or others."""
+    """Decompress a content; raise if it is missing or does not match its digest."""
     if compressed is None:
         raise StoreError(f"{where}: no content has the digest `{digest}`")
     try:
@@ -201,18 +201,18 @@ def content_from(compressed: bytes | None, digest: str, where: str) -> bytes:
 
 
 def unknown_case(case: str, kept: Sequence[str], where: str) -> UnknownCase:
-    """Say that a store has no such case, with the nearest one it has."""
+    """Return the error for an unknown case, which suggests the nearest name."""
     near = nearest(case, kept)
     hint = f"did you mean `{near}`?" if near else "`supportable case list` lists the existing cases" if kept else "it has no cases yet"
     return UnknownCase(f"{where}: unknown case `{case}`", hint=hint)
 
 
 def damaged(where: str, what: str) -> StoreError:
-    """Say that a store no longer holds what was written, and what to do."""
+    """Return the error for a store that no longer holds what was written."""
     return StoreError(f"{where}: {what}", hint="do not change it; restore the case from a backup or an export")
 
 
 def files_only_of(log: Sequence[Event], numbers: Collection[int]) -> tuple[str, ...]:
-    """Return the digests of the files that go with the texts of some events: a file that another entry has too stays."""
+    """Return the digests of the files that only these events refer to."""
     files = [(event.number in numbers, digest) for event in log for _, digest in event.body.get("files", ())]
     return tuple(sorted({digest for goes, digest in files if goes} - {digest for goes, digest in files if not goes}))

@@ -1,1 +1,1 @@
-"""The data folder: the database of the console, who may come in, answers that were given once, and backups."""
+"""The storage of the console: its database in SQLite or PostgreSQL, keys, stored answers, and backups."""

@@ -1,7 +1,7 @@
-"""What is known of a deployment, as the text that the database keeps, and back.
+"""Converts what is known about a deployment to the JSON that the database stores, and back.
 
-In: evidence that was read. Out: JSON with facts, their sources, waivers, and which files were read. The files themselves are not kept:
-they may hold secrets.
+It has the facts, their sources, the waivers, and the names of the files that were read. The files themselves are not stored, because they
+may contain secrets.
 """
 
 from __future__ import annotations
@@ -18,12 +18,12 @@ from supportable.serve.refusals import Refusal
 
 BYTES_MAX = 2_000_000
 ITEMS_MAX = 100
-"""Of one list, such as nodes. Deployments are judged in the server's own process, so their size bounds its time."""
+"""The limit for one list, such as nodes. Deployments are judged in the server's process, so their size bounds its response time."""
 FILES_LISTED = 300
 
 
 class Knowledge(NamedTuple):
-    """A reading, the fields of which somebody said "nobody knows", and how many more files were not read than it lists."""
+    """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists."""
 
     reading: Reading
     nobody_knows: tuple[str, ...] = ()
@@ -31,7 +31,7 @@ class Knowledge(NamedTuple):
 
 
 def text_of(known: Knowledge) -> str:
-    """Return what is kept; refuse what is too large for one deployment."""
+    """Return the JSON to store; refuse a deployment that is too large."""
     reading = known.reading
     words = [
         [phrase.words, phrase.text, [[name, None if value is ABSENT else value] for name, value in phrase.fields], phrase.source]
@@ -63,7 +63,7 @@ def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
 
 
 def knowledge_from(text: str) -> Knowledge:
-    """Return what `text_of` wrote."""
+    """Parse what `text_of` returned."""
     plain = json.loads(text)
     words = tuple(
         Words(

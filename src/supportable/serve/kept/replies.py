@@ -1,7 +1,7 @@
-"""Writes that can be repeated: the reply to a key is kept for a day, in the transaction of the write itself.
+"""Idempotent writes: the reply to a key is stored for a day, in the same transaction as the write.
 
-In: a key and the digest of what was asked. Out: the first reply. Cases lie in another store, which no transaction here reaches: before
-a case is written the key is marked, so that a write which a crash cut off is never done a second time.
+Cases are in another store, outside that transaction. So the key is marked before a case is written, and a write that a crash interrupted is
+never repeated.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ KEPT_FOR = timedelta(hours=24)
 
 
 class Once(NamedTuple):
-    """A key of a tenant, and the digest of the request that came with it."""
+    """An idempotency key of a tenant, and the digest of the request that came with it."""
 
     tenant: str
     key: str
@@ -29,7 +29,7 @@ class Once(NamedTuple):
 
 
 def first_reply(database: Database, once: Once) -> Response | None:
-    """Return what was replied to this key, `None` for a new key. Waits while another server is handling the same key."""
+    """Return the stored reply to a key, `None` for a new key. Waits while another server is handling the same key."""
     database.lock(f"reply {once.tenant} {once.key}")
     row = database.row("SELECT * FROM replies WHERE tenant = ? AND key = ? AND at > ?", once.tenant, once.key, now(-KEPT_FOR))
     if row is None:
@@ -43,7 +43,7 @@ def first_reply(database: Database, once: Once) -> Response | None:
 
 
 def keep_reply(database: Database, once: Once, *, reply: Response | None) -> None:
-    """Write the reply to a key; `None` marks it as begun."""
+    """Store the reply to a key; `None` marks the request as started."""
     values = (None, None, None) if reply is None else (reply.status_code, json.dumps(dict(reply.headers)), reply.body)
     database.write("DELETE FROM replies WHERE at <= ?", now(-KEPT_FOR))
     database.write("DELETE FROM replies WHERE tenant = ? AND key = ?", once.tenant, once.key)
@@ -68,5 +68,5 @@ def _notice_key(case: str) -> str:
 
 
 def unmark(database: Database, once: Once) -> None:
-    """Free a key whose write was refused."""
+    """Release a key whose write was refused."""
     database.write("DELETE FROM replies WHERE tenant = ? AND key = ? AND status IS NULL", once.tenant, once.key)

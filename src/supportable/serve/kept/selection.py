@@ -1,7 +1,6 @@
-"""`Selection`: which systems are meant; and every query that lists or counts systems, each of which takes one.
+"""`Selection`, a filter for systems, and every query that lists or counts systems.
 
-The tables are described in `kept/answers.py`. The SQL is plain enough for PostgreSQL too, where texts would need the collation "C".
-CROSS JOIN fixes the order of the tables for SQLite, which has no statistics to choose by.
+`answers.py` describes the tables. CROSS JOIN fixes the join order for SQLite, which has no statistics; PostgreSQL chooses its own.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -22,13 +21,13 @@ _ORDER = "ORDER BY a.id, s.folded, s.id"
 
 
 class Selection(NamedTuple):
-    """The systems of a tenant that meet all that is not empty.
+    """The systems of a tenant that match every field that is not empty.
 
-    `owners`, `statuses` and `ids` are `None` for any. `days` are the first and last day on which something ends, and `ending` is what.
-    `name` is the beginning of a name, in which `*` stands for anything. `change` and `run` select by the record of changes, `plan` by a
+    `owners`, `statuses` and `ids` are `None` for any. `days` is a range of end-of-support dates, and `ending` the text of such an end.
+    `name` is the beginning of a name, with `*` as a wildcard. `change` and `run` select by the record of changes, `plan` by a
     line of the plan of `fleet`; `kept` leaves out fleets. `common_name` selects nothing: see `narrowed`.
 
-    A row that was kept as a deployment is left out, so that it counts once, unless its `fleet` or `every_row` is asked for.
+    A row that was saved as a deployment is left out, so that it counts once, unless its `fleet` or `every_row` is asked for.
     """
 
     tenant: str
@@ -54,13 +53,13 @@ class Selection(NamedTuple):
         return self.every_row or bool(self.fleet)
 
     def end_of(self, summary: Summary) -> Ending | None:
-        """Return the first end of a selected system that is among those asked for."""
+        """Return the first end of support of a selected system that matches the filter."""
         first, last = self.days or ("", _LAST)
         return next((ending for ending in summary.endings if first <= ending.day <= last and self.ending in ("", term(ending.text))), None)
 
 
 class System(NamedTuple):
-    """A row of a fleet or a kept deployment, with its answer for `day` by the policies with the digest `policy`."""
+    """A row of a fleet or a saved deployment, with its answer for `day` under the policies with the digest `policy`."""
 
     id: str
     name: str
@@ -73,7 +72,7 @@ class System(NamedTuple):
     summary: Summary
     facts: str
     place: tuple[str, str, str]
-    """Where it stands in lists."""
+    """Its sort key in lists."""
 
     @property
     def row(self) -> dict[str, Any]:
@@ -87,7 +86,7 @@ class System(NamedTuple):
 
 
 class Tally(NamedTuple):
-    """A text (with its day, where it is an end), and how many systems of each status have it."""
+    """A text (with its date, for an end of support), and how many systems of each status have it."""
 
     day: str
     text: str
@@ -111,20 +110,20 @@ class Where:
         return self
 
     def equal(self, **columns: str) -> Where:
-        """Add that columns (`a_id` for `a.id`) have these values, for those that are not empty."""
+        """Require columns (`a_id` for `a.id`) to have these values; empty values are ignored."""
         for column, value in columns.items():
             if value:
                 self.add(f"{column.replace('_', '.', 1)} = ?", value)
         return self
 
     def among(self, column: str, values: Sequence[str] | None) -> Where:
-        """Add that a column has one of some values; `None` allows any."""
+        """Require a column to have one of these values; `None` allows any."""
         if values is None:
             return self
         return self.add(f"{column} IN ({', '.join('?' * len(values))})" if values else "1 = 0", *values)
 
     def without_kept_rows(self, column: str, chosen: Selection) -> Where:
-        """Add that no deployment stands for the system whose id is in a column, unless the selection has such rows."""
+        """Exclude fleet rows that were saved as deployments, unless the selection includes them; `column` has the system's id."""
         if chosen.has_kept_rows:
             return self
         return self.add(f"NOT EXISTS (SELECT 1 FROM deployments d WHERE d.tenant = ? AND d.origin = {column})", chosen.tenant)
@@ -134,12 +133,12 @@ class Where:
 
 
 def _ends(where: Where, chosen: Selection) -> Where:
-    """Add what is asked of an end `t`."""
+    """Add the conditions on an end of support `t`."""
     return (where.add("t.day BETWEEN ? AND ?", *chosen.days) if chosen.days else where).equal(t_term=chosen.ending)
 
 
 def _answers(chosen: Selection) -> Where:
-    """Return what is asked of an answer `a`."""
+    """Return the conditions on an answer `a`."""
     where = Where("a.tenant = ?", chosen.tenant).among("a.status", chosen.statuses).equal(a_fleet=chosen.fleet)
     if chosen.kept:
         where.add("a.fleet = ''")
@@ -159,7 +158,7 @@ def _terms(chosen: Selection, kind: str) -> Where:
 
 
 def _systems_first(chosen: Selection) -> bool:
-    """Whether the systems are found first, and then their answers; otherwise the answers lead, in the order of lists."""
+    """Whether to look up the systems first and then their answers; otherwise answers are scanned in list order."""
     return chosen.ids is not None or bool(chosen.change or chosen.run or chosen.plan or (chosen.name and not chosen.common_name))
 
 
@@ -174,7 +173,9 @@ def _named(where: Where, name: str) -> Where:
 
 
 def narrowed(database: Database, chosen: Selection, few: int = 300) -> Selection:
-    """Return the same selection, made quick to page through: a name that `few` systems have becomes their ids, another is marked."""
+    """Return an equivalent selection that is quick to page through: a name with at most `few` matches becomes their ids, and any other
+    is marked as common.
+    """
     if not chosen.name or chosen.ids is not None:
         return chosen
     where = _named(Where("s.tenant = ?", chosen.tenant), chosen.name)
@@ -196,7 +197,7 @@ def _systems(chosen: Selection) -> tuple[str, Where]:
 
 
 def _counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
-    """Return the smallest tables that can count a selection, their conditions, and the number of systems that a row stands for."""
+    """Return the smallest tables that can count a selection, their conditions, and the number of systems that each row represents."""
     if chosen.name or _systems_first(chosen):
         return *_systems(chosen), "1"
     if chosen.owners is None and not by_owner:
@@ -218,7 +219,7 @@ def _tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
 
 
 def statuses(database: Database, chosen: Selection, *, most: int = 0) -> dict[str, int]:
-    """Return how many systems have each status, the worst first. Those of a common name are counted one by one, up to `most`."""
+    """Count the systems by status, worst first. Systems with a common name are counted individually, up to `most`."""
     tables, where, weight = _counted(chosen)
     rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}" + (f" LIMIT {most:d}" if most and chosen.common_name else "")
     found = _tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
@@ -226,7 +227,7 @@ def statuses(database: Database, chosen: Selection, *, most: int = 0) -> dict[st
 
 
 def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
-    """Return the problems, questions or products of the systems, the most frequent first; or the selected ends, the next first."""
+    """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
     tables, where, weight = _counted(chosen)
     where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
     where = _ends(where, chosen) if kind == END else where
@@ -235,22 +236,22 @@ def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
 
 
 def by_owner(database: Database, chosen: Selection) -> list[Tally]:
-    """Return the owners of the systems, those with most first."""
+    """Count the systems by owner, largest first."""
     tables, where, weight = _counted(chosen, by_owner=True)
     return _tallies(database.rows(f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values))
 
 
 def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]:
-    """Return the statuses of each fleet by its id; those of kept deployments stand under the empty one."""
+    """Return the status counts of each fleet by its id; saved deployments are under the empty id."""
     tables, where, weight = _counted(chosen._replace(every_row=True))
     rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
     return {tally.text: tally.statuses for tally in _tallies(rows)}
 
 
 def choices(database: Database, chosen: Selection, kind: str, most: int) -> list[str]:
-    """Return in their order up to `most` owners (kind `owner`), days of ends, problems or products that the systems have.
+    """Return, sorted, up to `most` owners (kind `owner`), end-of-support dates, problems or products that the systems have.
 
-    It steps from one value to the next in an index, so it costs as much as there are values.
+    The query skips from one value to the next in an index, so its cost depends only on the number of values.
     """
     tables, where, _ = _counted(chosen, by_owner=kind == "owner")
     if kind == "owner":
@@ -271,12 +272,12 @@ def choices(database: Database, chosen: Selection, kind: str, most: int) -> list
 
 
 def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
-    """Yield systems, the worst first, then by their next end: all, or `limit` of those `after` the place of one."""
+    """Yield systems, worst first and then by their next end of support: all of them, or `limit` of those `after` a position."""
     tables, where = _systems(chosen)
     if after:
         where.add("a.id >= ? AND (a.id, s.folded, s.id) > (?, ?, ?)", after[0], *after)
     if limit:
-        # Their ids first, from the indexes alone: what has to be sorted is then small.
+        # Find the ids first, from the indexes alone, so that little has to be sorted.
         rows = database.rows(f"SELECT s.id FROM {tables} WHERE {where} {_ORDER} LIMIT ? OFFSET ?", *where.values, limit, skip)
         tables = "systems s CROSS JOIN answers a"
         where = Where("s.tenant = ? AND a.tenant = s.tenant AND a.id = s.answer", chosen.tenant).among("s.id", [row[0] for row in rows])

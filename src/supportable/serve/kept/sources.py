@@ -1,4 +1,4 @@
-"""The sources of systems, which are fleets and kept deployments: what each was judged from, and which have to be judged again."""
+"""The sources of systems, which are fleets and saved deployments: the inputs of their answers, and which of them are out of date."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from supportable.serve.refusals import not_found
 
 
 class Basis(NamedTuple):
-    """What answers follow from: digests of facts, mapping and policies, and the day."""
+    """The inputs of answers: the digests of facts, mapping and policies, and the date."""
 
     facts: str
     mapping: str
@@ -22,7 +22,7 @@ class Basis(NamedTuple):
 
 
 class Source(NamedTuple):
-    """A fleet or a kept deployment; the other id is empty."""
+    """A fleet or a saved deployment; the other id is empty."""
 
     tenant: str
     fleet: str = ""
@@ -48,12 +48,12 @@ class KeptFleet(NamedTuple):
         return Source(self.tenant, fleet=self.id)
 
     def basis(self, day: str, policy: str) -> Basis:
-        """Return what its answers of a day follow from."""
+        """Return the inputs of its answers for a date."""
         return Basis(sha256(ascii(self.files).encode()).hexdigest(), sha256(ascii(self.mapping).encode()).hexdigest(), day, policy)
 
 
 class Notes(NamedTuple):
-    """What the systems of a fleet are (clusters, machines), and what was said about reading it, such as rows that were set aside."""
+    """The noun for the systems of a fleet (cluster, machine), and remarks from reading it, such as skipped rows."""
 
     noun: str = "system"
     notes: Sequence[str] = ()
@@ -79,17 +79,17 @@ def deployment(database: Database, tenant: str, name: str) -> KeptDeployment:
 
 
 def set_owner(database: Database, tenant: str, name: str, owner: str) -> None:
-    """Write the owner of a deployment; its system follows when its answer is stored."""
+    """Write the owner of a deployment; its system is updated when its answer is stored."""
     database.write("UPDATE deployments SET owner = ? WHERE tenant = ? AND id = ?", owner, tenant, name)
 
 
 def kept_from(database: Database, tenant: str, system: str) -> str:
-    """Return the id of the deployment that was made of a row of a fleet, if any."""
+    """Return the id of the deployment that was created from a row of a fleet, if any."""
     return next((str(row[0]) for row in database.rows("SELECT id FROM deployments WHERE tenant = ? AND origin = ?", tenant, system)), "")
 
 
 def pass_origin(database: Database, tenant: str, *, of: str, to: str) -> None:
-    """Have a deployment stand for the row that another was made of, unless it stands for one already."""
+    """Make deployment `to` represent the fleet row that deployment `of` was created from, unless it already represents one."""
     origin = "SELECT origin FROM deployments WHERE tenant = ? AND id = ?"
     database.write(f"UPDATE deployments SET origin = ({origin}) WHERE tenant = ? AND id = ? AND origin = ''", tenant, of, tenant, to)  # noqa: S608
 
@@ -108,12 +108,12 @@ def fleets(database: Database, address: Path | str) -> list[KeptFleet]:
 
 
 def basis_of(database: Database, source: Source) -> Basis | None:
-    """Return what the stored answers of a source follow from, `None` where it has none yet."""
+    """Return the inputs of the stored answers of a source, `None` if it has none yet."""
     row = database.row("SELECT facts, mapping, day, policy FROM sources WHERE tenant = ? AND id = ?", source.tenant, source.id)
     return None if row is None else Basis(*row)
 
 
 def notes_of(database: Database, source: Source) -> Notes:
-    """Return what was said about reading a source."""
+    """Return the remarks from reading a source."""
     row = database.row("SELECT notes FROM sources WHERE tenant = ? AND id = ?", source.tenant, source.id)
     return Notes(*json.loads(row[0])) if row else Notes()
