@@ -14,7 +14,7 @@ from pathlib import Path
 
 import httpx
 
-from running_console import DAY, serve
+from running_console import DAY, database_for, serve
 
 HOST = "supportable.example.com"
 SECRET = "a secret of the proxy, long enough to count"
@@ -58,10 +58,11 @@ class Server:
 
     def __init__(self, folder: Path, *arguments: str, config: str = "", url: str = f"https://{HOST}", day: str = DAY) -> None:
         self.folder, self.url, self._clients = folder, url, []
+        self.database = database_for(folder) or folder / "console.sqlite"
         folder.with_name("secret").write_text(SECRET)
         file = folder.with_suffix(".yaml")
         file.write_text(config or "sign_in: {proxy: {secret_file: secret}}" + ACCESS)
-        self.process = serve(folder, "--url", url, "--config", str(file), *arguments, day=day)
+        self.process = serve(folder, "--url", url, "--config", str(file), *arguments, day=day, database=database_for(folder))
         listening = re.search(r"127\.0\.0\.1:\d+", self.process.stdout.readline())
         assert listening, self.log()
         self.address = f"http://{listening[0]}"

@@ -156,7 +156,7 @@ def test_move_backup_and_restore_lose_no_row(server, command, tmp_path, schema):
     assert {path: path.read_bytes() for path in files} == files and all_rows(moved, tmp_path) == expected
     assert all(expected[table] for table in ("keys", "readings", "fleet_files", "events", "contents"))
     with open_database(moved.url) as database:
-        assert keys.holder_of(database, "sup_secret", kind=keys.TOKEN).person == "Eva"
+        assert keys.find_key(database, "sup_secret", kind=keys.TOKEN).person == "Eva"
 
     for name, origin in ({"sqlite": source, "postgresql": moved} if schema == len(STEPS) else {"sqlite": source}).items():
         save_backup(origin, backup := tmp_path / f"{name}.zip")

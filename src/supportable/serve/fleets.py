@@ -6,6 +6,7 @@ import json
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import PurePath
+from secrets import token_hex
 from typing import Any, NamedTuple
 
 from supportable.files.strict_yaml import read_marked
@@ -165,5 +166,5 @@ def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], R
         mapping=fleet.mapping,
     )
     if kind == LINES:
-        return (kind, kept), partial(plan_fleet, kept, call.console.question())
+        return (kind, kept, fleet.looks.get("revision")), partial(plan_fleet, kept, call.console.question())
     return (kind, kept, until), partial(fleet_tasks.report, kept, call.console.question(), kind=kind, until=until)

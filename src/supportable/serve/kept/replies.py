@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from datetime import timedelta
+from hashlib import sha256
 from typing import NamedTuple
 
 from starlette.responses import JSONResponse, Response
@@ -18,6 +19,7 @@ from supportable.serve.kept.database import Database
 from supportable.serve.refusals import Refusal
 
 KEPT_FOR = timedelta(hours=24)
+_KEY_MAX = 500
 
 
 class Once(NamedTuple):
@@ -27,11 +29,16 @@ class Once(NamedTuple):
     key: str
     asked: str
 
+    @property
+    def stored_key(self) -> str:
+        """The key, or its digest if it could be too long for an index in PostgreSQL."""
+        return self.key if len(self.key) <= _KEY_MAX else f"\n\n{sha256(ascii(self.key).encode()).hexdigest()}"
+
 
 def first_reply(database: Database, once: Once) -> Response | None:
     """Return the stored reply to a key, `None` for a new key. Waits while another server is handling the same key."""
     database.lock(f"reply {once.tenant} {once.key}")
-    row = database.row("SELECT * FROM replies WHERE tenant = ? AND key = ? AND at > ?", once.tenant, once.key, now(-KEPT_FOR))
+    row = database.row("SELECT * FROM replies WHERE tenant = ? AND key = ? AND at > ?", once.tenant, once.stored_key, now(-KEPT_FOR))
     if row is None:
         return None
     if row["asked"] != once.asked:
@@ -46,27 +53,27 @@ def keep_reply(database: Database, once: Once, *, reply: Response | None) -> Non
     """Store the reply to a key; `None` marks the request as started."""
     values = (None, None, None) if reply is None else (reply.status_code, json.dumps(dict(reply.headers)), reply.body)
     database.write("DELETE FROM replies WHERE at <= ?", now(-KEPT_FOR))
-    database.write("DELETE FROM replies WHERE tenant = ? AND key = ?", once.tenant, once.key)
-    database.write("INSERT INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", *once, now(), *values)
+    database.write("DELETE FROM replies WHERE tenant = ? AND key = ?", once.tenant, once.stored_key)
+    database.write("INSERT INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", once.tenant, once.stored_key, once.asked, now(), *values)
 
 
 def save_notice(database: Database, tenant: str, case: str, *, receipt: str, lines: Sequence[str]) -> None:
     """Store what the latest entry of a case changed, in place of the previous notice. Another server may show the next page."""
-    keep_reply(database, Once(tenant, _notice_key(case), receipt), reply=JSONResponse(lines))
+    keep_reply(database, _notice(tenant, case, receipt), reply=JSONResponse(lines))
 
 
 def notice_of(database: Database, tenant: str, case: str, *, receipt: str) -> list[str]:
     """Return what the entry with this receipt changed, for a day after it was made."""
     query = "SELECT body FROM replies WHERE tenant = ? AND key = ? AND asked = ? AND at > ?"
-    row = database.row(query, tenant, _notice_key(case), receipt, now(-KEPT_FOR))
+    row = database.row(query, tenant, _notice(tenant, case, receipt).stored_key, receipt, now(-KEPT_FOR))
     return list(json.loads(row[0])) if row else []
 
 
-def _notice_key(case: str) -> str:
-    """Return a key that no client can send, because a header cannot contain a line break."""
-    return f"\n{case}"
+def _notice(tenant: str, case: str, receipt: str) -> Once:
+    """Return a key that no client can send, because it starts with a line break."""
+    return Once(tenant, f"\n{case}", receipt)
 
 
 def unmark(database: Database, once: Once) -> None:
     """Release a key whose write was refused."""
-    database.write("DELETE FROM replies WHERE tenant = ? AND key = ? AND status IS NULL", once.tenant, once.key)
+    database.write("DELETE FROM replies WHERE tenant = ? AND key = ? AND status IS NULL", once.tenant, once.stored_key)
