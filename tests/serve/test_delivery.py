@@ -17,6 +17,7 @@ from aiosmtpd.smtp import AuthResult
 
 from command_runs import without_pandas
 from mail_server import MailServer, WebhookReceiver, certificate, eventually, status
+from running_console import database_for
 from supportable.errors import UsageError
 from supportable.serve.config import read_config
 from supportable.serve.kept.database import open_database, upgrade
@@ -196,7 +197,7 @@ def test_a_dead_target_loses_nothing_and_holds_up_nobody(tmp_path, monkeypatch):
     """Mail waits for its server, a webhook that hangs delays no other, and permanent refusals stay visible until they are retried."""
     monkeypatch.setattr(notifier, "POLL_S", 0.05)
     monkeypatch.setattr(outbox, "FIRST_DELAY_S", 1)
-    folder, server, released = Folder(tmp_path), MailServer(), Flag()
+    folder, server, released = Folder(tmp_path, url=database_for(tmp_path)), MailServer(), Flag()
     server.replies["left@example.com"] = "550 no such user"
     with WebhookReceiver() as receiver:
         receiver.replies = {"/hangs": lambda handler: released.wait(60) and status(200)(handler), "/gone": status(410)}
@@ -230,8 +231,8 @@ def test_a_dead_target_loses_nothing_and_holds_up_nobody(tmp_path, monkeypatch):
 
 def test_attempts_become_rarer_and_end_visibly_after_days(tmp_path):
     """The message then stays in the outbox with its last error."""
-    upgrade(tmp_path / "console.sqlite")
-    with open_database(tmp_path / "console.sqlite") as database, time_machine.travel(1_800_000_000, tick=False) as traveller:
+    upgrade(address := database_for(tmp_path) or tmp_path / "console.sqlite")
+    with open_database(address) as database, time_machine.travel(1_800_000_000, tick=False) as traveller:
         outbox.add(database, "mail", "a@example.com", Audience(), content.trial_payload())
         delays = []
         while waiting := outbox.due(database):

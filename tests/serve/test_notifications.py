@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 import pytest
 import time_machine
 
-from running_console import EXAMPLES
+from running_console import EXAMPLES, database_for
 from shipped import CACHE
 from supportable.answer.endings import Ending
 from supportable.case import casework
@@ -43,8 +43,8 @@ def time():
 
 @pytest.fixture
 def database(tmp_path, time):
-    upgrade(tmp_path / "console.sqlite")
-    with open_database(tmp_path / "console.sqlite") as opened:
+    upgrade(address := database_for(tmp_path) or tmp_path / "console.sqlite")
+    with open_database(address) as opened:
         scans.enable(opened)
         yield opened
 

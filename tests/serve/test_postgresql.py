@@ -45,7 +45,7 @@ def consoles(server, tmp_path_factory):
 def comparable(reply):
     """Return a reply without its moments, ports, and the digests and run ids that depend on them."""
     moments = r"\d{4}-?\d\d-?\d\dT[\d:]+Z|127\.0\.0\.1:\d+|[0-9a-f]{64}|\d{19}"
-    return [reply.status_code, *re.sub(moments, "_", reply.text).split(",")]
+    return [reply.status_code, *re.sub(moments, "_", reply.text.replace("\r\n ", "")).split(",")]
 
 
 def test_the_same_requests_get_the_same_replies(consoles):

@@ -122,6 +122,9 @@ def _changed(call: Call, fleet: str, *, mapping: str) -> Fleet:
         fleet_tasks.check_mapping(mapping, dict(found.files.values()))
         call.database.write("UPDATE fleets SET mapping = ? WHERE tenant = ? AND id = ?", mapping, call.who.tenant, fleet)
     if found.mapping != (mapping or found.mapping) or call.given.get("export") or call.given.get("clusters"):
+        # Other servers cannot be told to forget a cached plan, so its key includes this value.
+        found = found._replace(looks={**found.looks, "revision": token_hex(8)})
+        call.database.write("UPDATE fleets SET looks = ? WHERE tenant = ? AND id = ?", json.dumps(found.looks), call.who.tenant, fleet)
         _start_anew(call, fleet)
     sent = [part for part in ("export", "clusters") if call.given.get(part)] + ["mapping"] * bool(mapping)
     call.audit(audit.CHANGE, f"Fleet “{found.name}”: saved its {' and '.join(sent)}")
