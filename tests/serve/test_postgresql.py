@@ -63,7 +63,7 @@ def test_the_same_requests_get_the_same_replies(consoles):
     system = both("GET", "/systems?fleet=inventory").json()["items"][0]["id"]
     both("POST", f"/systems/{system}/deployment").raise_for_status()
     both("DELETE", "/deployments/asked").raise_for_status()
-    counts = both("GET", "/system-counts").text
+    counts = both("GET", "/system-counts").json()
     filters = ["", "status=not-supported", "owner=B%C3%B6", "owner=(none)", "fleet=inventory", "kept=true", "ends=2027", "ends=90d"]
     filters += ["name=%C3%84", "name=*_1", "name=*%25", "name=*%5C", "name=%00", "product=Windows+Server+2016", "change=worse"]
     for query in filters:
@@ -87,7 +87,7 @@ def test_the_same_requests_get_the_same_replies(consoles):
         expected, found = (console.pages.get(page).raise_for_status().text for console in consoles[:2])
         assert re.findall("<option.*?</option>", found) == re.findall("<option.*?</option>", expected)
 
-    assert pages > 2 and "Bö" in counts
+    assert pages > 2 and "Bö" in str(counts)
 
 
 def test_two_servers_act_as_one(consoles):
