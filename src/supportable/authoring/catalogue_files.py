@@ -1,7 +1,6 @@
-"""Files of catalogues and their mappings -> trees, and rows with the line each stands in.
+"""Reads a catalogue (CSV with a header, or a JSON list of flat objects) and its mapping file.
 
-In: CSV with a header, or JSON (a list of flat objects). Out: rows by column name. Everything is a text here; the mapping says
-what it means.
+Rows are returned by column name, with their line numbers. All cells are strings; the mapping gives them meaning.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ SIZE_MAX = 64 * 2**20
 
 
 def read_mapping(path: Path, problems: Problems) -> Node | None:
-    """Return the tree of a mapping of a catalogue; what is wrong with it goes into `problems`."""
+    """Return the parsed mapping file, adding any errors to `problems`."""
     tree, found = read_marked(_bytes(path), path.name)
     problems.extend(found)
     if tree is None and not found:
@@ -29,7 +28,7 @@ def read_mapping(path: Path, problems: Problems) -> Node | None:
 
 
 def read_rows(path: Path, problems: Problems) -> list[Written]:
-    """Return the rows of a catalogue; what is wrong with it goes into `problems`."""
+    """Return the rows of a catalogue, adding any errors to `problems`."""
     data = _bytes(path)
     if data.lstrip()[:1] in (b"[", b"{"):
         tree, found = read_marked(data, path.name)

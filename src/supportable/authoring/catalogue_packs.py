@@ -1,7 +1,6 @@
-"""A catalogue -> the files of a pack that judges by it, with examples that lie on each edge of its rows.
+"""Generates the files of a pack from a catalogue, with examples on each boundary of its rows.
 
-In: the mapping, its rows, the name of the pack and the day it was retrieved. Out: texts by file name. The examples are made with
-the rows, so they show that the pack says what the catalogue said, not that the catalogue is right.
+The examples are generated from the rows, so they show that the pack matches the catalogue, not that the catalogue is right.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 MADE_BY = "# Made by `supportable policy import-catalogue`; import again instead of editing."
 _WORDS = "[the row of the list]"
 EXAMPLE_ROWS_MAX = 200
-"""So many rows have examples of their own."""
+"""Only the first this many rows get examples."""
 
 
 def pack_files(name: str, mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> dict[str, str]:
@@ -120,7 +119,7 @@ def _clause(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str)
 
 
 class _Shown(NamedTuple):
-    """A part of a deployment as an example writes it, on a day: the texts by field."""
+    """Part of a deployment in an example: its values by field, and the date."""
 
     texts: Mapping[str, str]
     day: str
@@ -147,7 +146,7 @@ def _examples(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: st
 
 
 def _kind(mapping: CatalogueMapping, entries: Sequence[Entry], shown: _Shown) -> str:
-    """How the requirement comes out: what has ended no longer lists in a closed list, and rules out in another."""
+    """Return the outcome of the requirement. An expired row stops listing in a closed list, and rules out in an open one."""
     closed = mapping.unlisted == "fails"
     if not closed and _lists(mapping, entries, shown, over=True):
         return "fails"
@@ -155,7 +154,7 @@ def _kind(mapping: CatalogueMapping, entries: Sequence[Entry], shown: _Shown) ->
 
 
 def _around(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator[_Shown]:
-    """The row itself, on its last day and the day after, and with each cell on the other side of its edge."""
+    """Yield examples for a row: the row itself, both sides of each date, and each cell just across its boundary."""
     day = _day(entry, retrieved)
     row = _row(mapping, entry, day)
     yield row
@@ -179,7 +178,7 @@ def _day(entry: Entry, retrieved: str) -> str:
 
 
 def _lists(mapping: CatalogueMapping, entries: Sequence[Entry], shown: _Shown, over: bool = False) -> bool:
-    """Whether a row lists what an example shows; `over`: whether one did that has ended."""
+    """Whether a current row matches an example or, with `over`, an expired one."""
     for entry in entries:
         if not entry.dates.known_on(shown.day) or not entry.dates.begun_by(shown.day) or entry.dates.over_by(shown.day) is not over:
             continue
@@ -229,7 +228,7 @@ def _example(mapping: CatalogueMapping, shown: Sequence[_Shown], partial: bool =
 
 
 def _grouped(whole: Mapping[str, str]) -> dict[str, object]:
-    """Put fields of one group below one key: a mapping has each key once."""
+    """Nest the fields of a group under one key, because a mapping cannot repeat a key."""
     tree: dict[str, object] = {}
     for field, text in whole.items():
         level: dict[str, object] = tree
@@ -251,10 +250,10 @@ _PLAIN = re.compile(r"[A-Za-z][A-Za-z0-9-]*")
 
 
 def _value(text: str) -> str:
-    """Return a value as YAML: a name (and `none`) plain, everything else in quotes."""
+    """Format a value as YAML: names and `none` unquoted, everything else quoted."""
     return text if _PLAIN.fullmatch(text) else _written(text)
 
 
 def _written(text: str) -> str:
-    """Return a text as YAML, in quotes whatever it holds."""
+    """Format a string as quoted YAML."""
     return json.dumps(text, ensure_ascii=False)

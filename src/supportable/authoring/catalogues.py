@@ -1,7 +1,6 @@
-"""A catalogue (rows of texts) and its mapping -> what it lists, or every problem of both.
+"""Parses a catalogue's mapping and rows into entries, collecting every problem.
 
-In: the tree of a mapping, and rows by column name with their places. Out: entries. A name that nobody translated and a cell that is
-empty without leave are problems: a catalogue lists what it says, not what somebody may have meant.
+An unmapped name and an empty cell without `empty: any` are errors: the importer never guesses what a catalogue means.
 """
 
 from __future__ import annotations
@@ -38,14 +37,14 @@ _KEYS = (
 
 
 class Written(NamedTuple):
-    """One row of a catalogue as it stands: the texts by column, and where."""
+    """A raw catalogue row: its cells by column, and its location."""
 
     texts: Mapping[str, str]
     place: Place
 
 
 class Grade(NamedTuple):
-    """What the catalogue's issuer calls a deployment that is listed, or is not; the level beside it, and why."""
+    """The issuer's label for listed or unlisted deployments, its level, and the reason for that level."""
 
     label: str
     level: str
@@ -53,7 +52,7 @@ class Grade(NamedTuple):
 
 
 class Source(NamedTuple):
-    """The document that the catalogue is."""
+    """The catalogue as a cited document."""
 
     id: str
     title: str
@@ -63,7 +62,7 @@ class Source(NamedTuple):
 
 
 class Column(NamedTuple):
-    """Which column says what about which field, how it matches, whether an empty cell means any value, and names in it."""
+    """How a column maps to a field: the match type, whether an empty cell means any value, and name translations."""
 
     field: str
     column: str
@@ -73,7 +72,7 @@ class Column(NamedTuple):
 
 
 class CatalogueMapping(NamedTuple):
-    """What a catalogue is about and how its columns read. `of` is a listing, empty for the whole deployment."""
+    """A catalogue's subject and column mapping. `of` is a listing, or empty for the whole deployment."""
 
     issuer: str
     subject: str
@@ -91,7 +90,7 @@ class CatalogueMapping(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """One row: a text a column (`None` for any value), in the order of the mapping, and when it counts."""
+    """A parsed row: one value per mapped column (`None`: any value), and its dates."""
 
     id: str
     cells: tuple[str | None, ...]
@@ -99,7 +98,7 @@ class Entry(NamedTuple):
 
 
 def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
-    """Read the mapping of a catalogue; what is wrong goes into `problems`."""
+    """Parse a catalogue's mapping, adding any errors to `problems`."""
     if not isinstance(tree, Table):
         problems.say("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
@@ -237,7 +236,7 @@ def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
 
 
 def parse_entries(mapping: CatalogueMapping, rows: Sequence[Written], problems: Problems) -> tuple[Entry, ...]:
-    """Read the rows of a catalogue by its mapping; rows that say the same are one. What is wrong goes into `problems`."""
+    """Parse a catalogue's rows by its mapping, merging duplicates and adding any errors to `problems`."""
     wanted = [one.column for one in mapping.columns] + [column for _, column in mapping.date_columns]
     wanted += [mapping.id_column] if mapping.id_column else []
     if not rows:

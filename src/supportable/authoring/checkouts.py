@@ -1,7 +1,6 @@
-"""A folder with checkouts of public repositories -> the text of a file, now and at a commit.
+"""Reads files from local git clones of public repositories, at any commit.
 
-In: the folder, and names such as MicrosoftDocs/sql-docs. Out: texts. What one would get wrong: git is only asked for objects that are
-there; it fetches nothing, runs no filter of the repository, and changes nothing. A clone need not have files checked out.
+Only existing git objects are read: nothing is fetched or changed, and no repository filter runs. Bare clones work.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ class Checkout:
         self.folder = folder
 
     def check(self) -> None:
-        """Raise `UsageError` where git does not read the clone: what it refuses would look like a file that is gone."""
+        """Raise `UsageError` if git cannot read the clone. Otherwise every file would appear to be deleted."""
         done = self._run("rev-parse", "--verify", "HEAD")
         if done.returncode:
             said = (done.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
@@ -38,13 +37,13 @@ class Checkout:
         return self._git("cat-file", "-e", f"{commit}^{{commit}}") is not None
 
     def newest(self, branch: str = "") -> str:
-        """Return the newest commit of a branch as the clone has it (by default what is checked out), nothing where it has none."""
+        """Return the newest local commit of a branch (by default HEAD), or an empty string."""
         places = [f"refs/remotes/origin/{branch}", f"refs/heads/{branch}"] if branch else ["HEAD"]
         found = (self._git("rev-parse", "--verify", "--quiet", f"{one}^{{commit}}") for one in places)
         return next((one.decode().strip() for one in found if one), "")
 
     def day(self, commit: str) -> str:
-        """Return the day of a commit."""
+        """Return the date of a commit."""
         return (self._git("show", "-s", "--format=%cs", commit) or b"").decode().strip()
 
     def text(self, path: str, commit: str) -> str | None:
@@ -58,14 +57,14 @@ class Checkout:
         return data.decode("utf-8", "replace") if data is not None else None
 
     def moved_to(self, path: str, at: str) -> str:
-        """Return where a file went that is gone at a commit, as far as the history tells it; nothing where it does not."""
+        """Return the new path of a file that no longer exists at a commit, or an empty string if the history shows no rename."""
         commit = (self._git("log", "-1", "--format=%H", "--diff-filter=D", "--no-renames", at, "--", path) or b"").decode().strip()
         changes = self._git("show", "-M", "--diff-filter=R", "--name-status", "--format=", "-z", commit) if commit else None
         parts = (changes or b"").decode("utf-8", "replace").split("\0")
         return next((new for old, new in zip(parts[1::3], parts[2::3], strict=False) if old == path), "")
 
     def revisions(self, name: str) -> Iterator[tuple[str, str]]:
-        """Yield the day and the text of each commit that changed a file of this folder, also under its earlier names."""
+        """Yield the date and text of each revision of a file in this folder, following renames."""
         log = self._git("log", "--follow", "--no-show-signature", "--format=%x01%H %cs", "--name-only", "-z", "--", f":(literal){name}")
         for commit, day, path in _LOGGED.findall((log or b"").decode("utf-8", "replace")):
             yield day, (self._git("cat-file", "blob", f"{commit}:{path}") or b"").decode("utf-8", "replace")
@@ -75,13 +74,13 @@ class Checkout:
         return self._git("rev-parse", "--is-shallow-repository") == b"true\n"
 
     def name(self) -> str:
-        """Return the owner and name of the repository that it was cloned from; nothing where no remote tells them."""
+        """Return OWNER/NAME of the clone's remote, or an empty string."""
         urls = (self._git("config", "--get-regexp", r"^remote\..*\.url$") or b"").decode("utf-8", "replace").splitlines()
         found = [match[1] for url in urls for match in [_URL.search(url)] if match]
         return found[0].casefold() if found else ""
 
     def _git(self, *arguments: str) -> bytes | None:
-        """Return what git writes, `None` where it refuses."""
+        """Return git's output, or `None` if it fails."""
         done = self._run(*arguments)
         return done.stdout if done.returncode == 0 else None
 
@@ -103,7 +102,7 @@ class Checkout:
 
 
 def find_checkouts(folder: Path) -> dict[str, Checkout]:
-    """Return the clones in a folder by the repositories that they are of: by their remote, and by the name of their folder."""
+    """Return the clones in a folder, keyed by their remote's name and by their folder name."""
     found: dict[str, Checkout] = {}
     try:
         for place in _clones(folder, 2):
@@ -117,13 +116,13 @@ def find_checkouts(folder: Path) -> dict[str, Checkout]:
 
 
 def checkout_around(path: Path) -> Checkout | None:
-    """Return the folder of a file as a checkout, where it lies in one and git is installed."""
+    """Return a file's folder as a checkout, if it is inside one and git is installed."""
     place = path.resolve()
     return Checkout(place.parent) if shutil.which("git") and any((one / ".git").exists() for one in place.parents) else None
 
 
 def checkout_of(repository: str, checkouts: dict[str, Checkout]) -> Checkout | None:
-    """Return the clone of a repository such as MicrosoftDocs/sql-docs; one of a mirror or a fork will do where there is no other."""
+    """Return the clone of a repository such as MicrosoftDocs/sql-docs, falling back on a mirror or fork."""
     name = repository.casefold()
     last = name.rpartition("/")[2]
     return checkouts.get(name) or next((one for known, one in checkouts.items() if known.rpartition("/")[2] == last), None)

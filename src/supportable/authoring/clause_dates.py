@@ -1,7 +1,6 @@
-"""How a clause and the rows of its tables stand on two dates, in words: in force or set aside and why, which rows count.
+"""Describes whether a clause and the rows of its tables are in force on the `as_of` and `known` dates.
 
-In: a clause, its pack as written, the day judged for and the day up to which publications count. Out: sentences. What one would get
-wrong: a row that has ended still counts, because it rules out what it listed; a row that nobody knew is not there.
+An expired row still has an effect, because it rules out what it listed. A row that was not yet published has none.
 """
 
 from __future__ import annotations
@@ -11,7 +10,7 @@ from supportable.policy.clauses import Clause, Pack, calendar_of
 
 
 def standing(clause: Clause, pack: Pack, as_of: str, known: str) -> str:
-    """Return whether a clause is judged on these dates, and why it is not."""
+    """Describe whether a clause is in force on these dates, and if not, why."""
     when = f"on {as_of}, with policy data as of {known}"
     document = clause.citation.document
     aside = dict(calendar_of(pack).in_force((), as_of, known)[1])

@@ -1,8 +1,7 @@
-"""Clauses -> those that never apply, hold or fail, tiers that nothing leads to, and clauses of two documents that disagree.
+"""Finds clauses that never apply, hold or fail, unused tiers, and conflicts between two documents.
 
-In: a pack with all its dates, or the packs of one issuer as `select` gives them for a day. Out: flaws, and how far the searches came.
-What one would get wrong: an example that holds or fails is a witness already (lint runs it), so only what no example shows is searched
-for; and a search that came to its bound proves nothing and gives no flaw.
+An example already proves that a clause can hold or fail, so only what no example shows is searched for. A search that reaches its limit
+proves nothing and reports no flaw.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ FOREVER = ("", "9999-12-31")
 
 
 class Flaws(NamedTuple):
-    """The flaws, how many searches were made, and how many of them came to their bound and prove nothing."""
+    """The flaws, the number of searches, and the number that reached their limit."""
 
     flaws: tuple[Flaw, ...]
     searches: int
@@ -32,7 +31,7 @@ class Flaws(NamedTuple):
 
 
 class _Finder:
-    """Searches with one bound, and the count of those that came to it."""
+    """Runs searches with one limit, counting those that reach it."""
 
     def __init__(self, limit: int) -> None:
         self.limit = limit
@@ -40,7 +39,7 @@ class _Finder:
         self.unfinished = 0
 
     def ask(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> Search:
-        """Return what one search came to."""
+        """Run one search."""
         found = find(conditions, matrices, self.limit)
         self.searches += 1
         self.unfinished += not found.whole
@@ -48,7 +47,7 @@ class _Finder:
 
 
 def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
-    """Return what is wrong with single clauses of a pack, on every day, and with its tiers."""
+    """Return the flaws of a pack's single clauses, on all dates, and of its tiers."""
     finder = _Finder(limit)
     found: list[Flaw] = []
     dead: set[str] = set()
@@ -68,11 +67,11 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
 
 
 DAYS_MAX = 30
-"""A clause that asks tables of more days than these is left to its examples."""
+"""A clause whose tables have more dates than this is checked only by its examples."""
 
 
 def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
-    """Return the tables that a clause asks as they stand on each of their days; nothing where there are too many days."""
+    """Return a clause's tables as of each of their dates; none if there are too many dates."""
     asked = matrices_read(clause)
     tables = tuple(one for one in pack.matrices if one.id in asked)
     if not any(one.dated for one in tables):
@@ -85,7 +84,7 @@ def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
 def _always_alike(
     clause: Clause, requires: Condition, shown: set[str], tables: Sequence[tuple[Matrix, ...]], finder: _Finder
 ) -> Iterator[Flaw]:
-    """Yield that a clause always comes out alike; where somebody wrote `always` or `never`, that is what it says."""
+    """Yield a flaw if a clause can never hold or never fail, unless it explicitly says `never` or `always`."""
 
     def impossible(condition: Condition) -> bool:
         return bool(tables) and all(finder.ask([clause.applies, condition], one).impossible for one in tables)
@@ -148,10 +147,10 @@ def _always_beside(one: Clause, other: Clause, pack: Pack) -> bool:
 
 
 def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
-    """Return the requirements of two documents of one issuer that apply to the same deployment and disagree.
+    """Return the conflicts between requirements from different documents of one issuer.
 
-    The packs are those of one issuer as they are in force on a day, with precedence applied (`select`). What has ended by its dates
-    contradicts nothing: requirements that ask a table with dates are left out.
+    The packs must be selected for a date (`select`). Requirements that use a dated table are skipped, because an expiry is not a
+    contradiction.
     """
     finder = _Finder(limit)
     found: list[Flaw] = []
@@ -168,7 +167,7 @@ def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
 
 
 def _contradiction(one: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
-    """Two requirements of which each can hold where both apply, and never both."""
+    """Return a flaw if each of two requirements can hold where both apply, but never both."""
     assert one.requires is not None and other.requires is not None
     if Always(FALSE) in (one.requires, other.requires) or not _may_clash(one.requires, other.requires, matrices):
         return None
@@ -193,7 +192,7 @@ def _contradiction(one: Clause, other: Clause, matrices: tuple[Matrix, ...], fin
 def _other_levels(
     one: Clause, its_pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
 ) -> Flaw | None:
-    """Two requirements that ask the same and leave different tiers."""
+    """Return a flaw if two clauses have the same requirement but cap at different levels."""
     if one.requires != other.requires or one.caps is None or other.caps is None:
         return None
     if one.requires == Always(FALSE) and _parts(one.applies) != _parts(other.applies):
@@ -217,7 +216,7 @@ def _other_levels(
 
 
 def _severity(one: Clause, other: Clause) -> str:
-    """An error where both are about the very same deployments; where one is wider, the lower level may well be meant."""
+    """Return an error if both have the same scope, otherwise a note: the lower level may be intended."""
     return ERROR if _parts(one.applies) == _parts(other.applies) else NOTE
 
 
@@ -229,7 +228,7 @@ def _parts(condition: Condition) -> frozenset[Condition]:
 
 
 def _apart(one: Condition, other: Condition) -> bool:
-    """Whether two conditions name different values of one field of the whole deployment, so that both can never hold."""
+    """Whether two conditions exclude each other by requiring different values of a deployment-wide field."""
     named: dict[str, set[Value | _Absent]] = {}
     for part in _parts(one):
         if isinstance(part, Is) and FIELDS[part.field].listing is None:
@@ -238,7 +237,7 @@ def _apart(one: Condition, other: Condition) -> bool:
 
 
 def _may_clash(one: Condition, other: Condition, matrices: tuple[Matrix, ...]) -> bool:
-    """Whether two requirements read a field or a listing in common; two that do not can both hold, each by its own facts."""
+    """Whether two requirements read a common field or listing. If not, they are independent."""
     return not set(fields_read(clause_of(one), matrices)).isdisjoint(fields_read(clause_of(other), matrices))
 
 

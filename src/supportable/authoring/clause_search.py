@@ -1,7 +1,6 @@
-"""Words -> the clauses that speak of them, for whoever does not know their ids.
+"""Finds clauses by keywords, for `explain` without a clause id.
 
-In: packs and words. Out: text. A clause is found where every word begins a word of what it says, requires, cites or is called; those that
-say so themselves come first.
+Every keyword must start a word in the clause's text, id, citation or fix. Matches in the clause's own text come first.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ SHOWN_MAX = 20
 
 
 class Found(NamedTuple):
-    """A clause that has all the words, and whether they stand in what it says."""
+    """A matching clause, and whether all keywords are in its own text."""
 
     clause: Clause
     pack: Pack
@@ -26,7 +25,7 @@ class Found(NamedTuple):
 
 
 def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
-    """Return the clauses that have all these words, those first that say them."""
+    """Return the clauses that match all keywords, best first."""
     wanted = [re.compile(rf"(?i)(?<![a-z]){re.escape(word)}") for text in words for word in text.split()]
     found = []
     for pack in packs:
@@ -42,7 +41,7 @@ def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
 
 
 def render(found: Sequence[Found], width: int) -> str:
-    """Return the clauses with what they say, and how to see one whole."""
+    """List the clauses with their text, and how to show one in full."""
     lines = []
     for one in found[:SHOWN_MAX]:
         lines += [one.clause.id, *filled(f"{issuer_name(one.pack.issuer)}: {one.clause.says}", width, 4, 4)]

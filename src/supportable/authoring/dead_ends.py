@@ -1,8 +1,7 @@
-"""All packs of an issuer with their dates -> supported deployments from which no change leads on before their support ends.
+"""Finds supported deployments that have no upgrade path when their support ends.
 
-In: packs with all their dates, a day, a model of changes. Out: one flaw a value of a main field whose supported deployments end within
-`YEARS` and have nowhere to go, and the values for which a search came to its bound. What one would get wrong: the deployment that stands
-for a value has only the facts it needs; what else a real one may be is looked at, not changed: "no way" is certain, a way is not.
+It reports one flaw per value of a main field whose support ends within `YEARS`. The sample deployment for a value has only the facts
+that it needs, and other facts count as unknown. So "no path" is certain, but a path may not exist for every real deployment.
 """
 
 from __future__ import annotations
@@ -26,14 +25,14 @@ from supportable.policy.evaluate import evaluate
 from supportable.verdict.judge import evaluate_clause
 
 YEARS = 5
-"""How far ahead an end counts: later, every product ends without a successor that anybody has published."""
+"""How far ahead to look. Beyond that, every product ends without a published successor."""
 
 WAYS_MAX = 4_000
-"""How many partial combinations of facts the search for one supported deployment looks at."""
+"""The most partial combinations of facts tried when searching for one supported deployment."""
 
 
 class DeadEnds(NamedTuple):
-    """The flaws, how many values have a supported deployment that ends in time, and those for which a search came to its bound."""
+    """The flaws, the number of values whose support ends in time, and the values whose search reached its limit."""
 
     flaws: tuple[Flaw, ...]
     looked_at: int
@@ -43,9 +42,9 @@ class DeadEnds(NamedTuple):
 def dead_ends(
     packs: Sequence[Pack], day: str, model: Model, limit: int = WAYS_MAX, make: Callable[[SearchSpace], Planner] = Planner
 ) -> DeadEnds:
-    """Return the values of the main fields whose supported deployments have no way on when their support ends.
+    """Return the values of the main fields whose supported deployments have no upgrade path.
 
-    `make` makes the planner of a space: one that falls back on a solver proves more.
+    `make` creates the planner; one with a solver proves more.
     """
     today = [select(pack, (), day, day) for pack in packs]
     requirements = [(one, pack) for pack in today for one in pack.clauses if one.kind == "requirement"]
@@ -83,7 +82,7 @@ def dead_ends(
 
 
 class _Ends:
-    """The first day on which a deployment that is supported today no longer is, by what is published today."""
+    """Finds the first date on which a supported deployment loses support, by today's policy data."""
 
     def __init__(self, packs: Sequence[Pack], day: str) -> None:
         last = f"{int(day[:4]) + YEARS}{day[4:]}"
@@ -92,7 +91,7 @@ class _Ends:
         self.requirements: dict[str, list[tuple[Clause, Pack]]] = {}
 
     def of(self, deployment: Deployment) -> str | None:
-        """Return the day, `None` where there is none within `YEARS`."""
+        """Return the date, or `None` if there is none within `YEARS`."""
         return next((day for day in self.days if any(self._fails(clause, pack, deployment) for clause, pack in self._on(day))), None)
 
     def _on(self, day: str) -> list[tuple[Clause, Pack]]:

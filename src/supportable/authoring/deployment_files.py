@@ -1,7 +1,4 @@
-"""Facts -> a deployment file in YAML, as `supportable check` takes it.
-
-In: facts by field, or a witness of `authoring/witnesses` with the items of its listings. Out: text that reads back as these very facts.
-"""
+"""Writes facts as a YAML deployment file that `supportable check` reads back as the same facts."""
 
 from __future__ import annotations
 
@@ -17,7 +14,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 
 _PLAIN = re.compile(r"[a-z][a-z0-9-]*")
 _WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
-"""What YAML 1.1, or a deployment file, takes for something else than a word."""
+"""Strings that YAML 1.1 or a deployment file would read as something else."""
 
 
 def deployment_file(facts: Facts, name: str) -> str:

@@ -1,7 +1,6 @@
-"""Two packs -> what was added, removed and changed from one to the other: documents, tiers, clauses, tables and their rows.
+"""Lists the differences between two packs: documents, tiers, clauses, tables and rows.
 
-In: packs. Out: changes in the order of the new pack, what was removed last, each with the parts that differ. What one would get wrong:
-these are differences of what is written; what they mean for a deployment is said by `authoring/diff_effects`. Examples are not compared.
+This is a textual comparison, without examples. `diff_effects` finds the effect on deployments.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ MEANING = ("kind", "applies", "requires", "caps", "yields_to", "dates")
 
 
 class Part(NamedTuple):
-    """One part that differs: its name as a pack file writes it, what it was and what it is."""
+    """A part that differs: its key in the pack file, and its old and new values."""
 
     name: str
     before: object
@@ -109,7 +108,7 @@ def _tables(before: Pack, after: Pack) -> Iterator[Change]:
             yield Change(what="table", id=name, how=CHANGED, parts=differing)
         rows = {row.id: _row_of(row, old[name]) for row in old[name].rows}, {row.id: _row_of(row, table) for row in table.rows}
         for change in _of_all("row", *rows):
-            # A row has no sentence that tells it; its cells do.
+            # A row has no descriptive text, so show its cells.
             cells = rows[change.how == ADDED].get(change.id) if change.how != CHANGED else None
             known = [(key, value) for key, value in (cells.parts if cells else {}).items() if value is not None and value != UNDATED]
             whole = tuple(Part(key, *((None, value) if change.how == ADDED else (value, None))) for key, value in known)

@@ -1,9 +1,8 @@
-"""Two packs -> for each clause that changed a deployment that is judged otherwise, or that there is none.
+"""Finds, for each changed requirement of a pack, a deployment whose verdict changes.
 
-In: packs with all their dates, and a day to begin with. Out: `Effects`: of each requirement that means something else the facts of a
-deployment, and the verdict before and after by these packs alone. Levels differ exactly if some changed requirement fails in one pack while
-everything that caps as low holds in the other (or applies while nothing does in the other), so the searches together are a proof where
-all of them end. What one would get wrong: a witness is for its day; dates can make two packs alike on one day and not on another.
+Levels differ exactly if a changed requirement fails in one pack while everything that caps as low holds in the other, or if it applies
+while nothing does in the other. If all these searches complete without a result, the packs are proven equivalent. A witness is valid
+only for its date: packs can agree on one date and differ on another.
 """
 
 from __future__ import annotations
@@ -19,13 +18,13 @@ from supportable.policy.compile import compile_pack
 from supportable.verdict.judge import Verdict, judge
 
 DAYS_MAX = 150
-"""On so many days at most two packs are compared: the day asked for, and those on which one of the packs becomes another."""
+"""The most dates on which two packs are compared: the requested one, and those on which either pack changes."""
 
 
 class Effect(NamedTuple):
-    """What the change of one requirement comes to. Without `witness` no deployment was found that it makes be judged otherwise.
+    """The effect of one changed requirement. Without a `witness`, no changed verdict was found.
 
-    `whole` says whether every search for one ended; `day` is the day that the witness is judged for.
+    `whole`: every search completed. `day` is the date of the witness.
     """
 
     clause: str
@@ -37,7 +36,7 @@ class Effect(NamedTuple):
 
 
 class Effects(NamedTuple):
-    """The effects in the order of the clauses, the days that were compared and of how many, and how many searches were made."""
+    """The effects in clause order, the dates compared, the total number of dates, and the number of searches."""
 
     effects: tuple[Effect, ...]
     days: tuple[str, ...]
@@ -46,22 +45,22 @@ class Effects(NamedTuple):
 
     @property
     def judged_otherwise(self) -> bool:
-        """Whether some deployment is judged otherwise."""
+        """Whether the verdict of some deployment changes."""
         return any(one.witness is not None for one in self.effects)
 
     @property
     def whole(self) -> bool:
-        """Whether everything was looked at, so that "none" is certain."""
+        """Whether the search was exhaustive, so that a negative result is certain."""
         return len(self.days) == self.of_days and all(one.whole or one.witness is not None for one in self.effects)
 
 
 def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) -> Effects:
-    """Return the effect of every requirement that means something else on one of the days."""
+    """Return the effect of every requirement whose meaning differs on some date."""
     calendars = calendar_of(before), calendar_of(after)
     others = sorted({one for calendar in calendars for one in (*calendar.as_of, *calendar.known)} - {day, "9999-12-31"})
-    # Before the first of these days the packs stay as they were.
+    # The packs do not change before the first of these dates.
     others = [*([day_from(others[0], -1)] if others else []), *others]
-    # The days after the one asked for come first, the nearest to it: what is to come matters more than what was.
+    # Future dates matter more than past ones. Within each group, the nearest comes first.
     others.sort(key=lambda one: (one < day, one if one > day else "".join(chr(200 - ord(letter)) for letter in one)))
     days = (day, *others)[:DAYS_MAX]
     found: dict[str, Effect] = {}
@@ -81,7 +80,7 @@ def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) ->
 
 
 class _Side:
-    """One of the two packs on a day: its requirements, and what each comes to when it does not hold."""
+    """One of the two packs on a date, with its requirements and their levels."""
 
     def __init__(self, pack: Pack) -> None:
         self.pack = pack
@@ -89,11 +88,11 @@ class _Side:
         self.tables = {one.id: one for one in pack.matrices}
 
     def level(self, clause: Clause) -> Level:
-        """Return the level that is left when a requirement does not hold."""
+        """Return the level at which a failing requirement caps."""
         return self.pack.tier(clause.caps or "").level
 
     def meaning(self, name: str) -> object:
-        """Return what a requirement means on this day, `None` where it is not there."""
+        """Return a requirement's meaning on this date, or `None` if it is absent."""
         clause = self.requirements.get(name)
         return None if clause is None else (clause.applies, clause.requires, self.level(clause))
 
@@ -102,7 +101,7 @@ _Sides = tuple[_Side, _Side]
 
 
 def _sides(before: Pack, after: Pack) -> _Sides:
-    """Return both packs with every table that differs under two names, so that one question can ask both."""
+    """Return both packs with differing tables renamed, so that one query can use both versions."""
     old = {one.id: _rows(one) for one in before.matrices}
     differing = {one.id: f"{one.id} (after)" for one in after.matrices if one.id in old and old[one.id] != _rows(one)}
     clauses = tuple(
@@ -142,7 +141,7 @@ def _effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int
     for conditions, proves in _goals(name, sides):
         searches += 1
         search = Question(tuple(dict.fromkeys(conditions)), tables).ask(limit=limit)
-        # The first, kinder questions prove nothing when they have no answer.
+        # The first, stricter queries prove nothing if they have no result.
         whole = whole and (search.whole or not proves)
         if search.witness is not None:
             deployment = deployment_from(search.witness)
@@ -152,7 +151,7 @@ def _effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int
 
 
 def _goals(name: str, sides: _Sides) -> Iterator[tuple[list[Condition], bool]]:
-    """Yield what a deployment has to meet to be judged otherwise, and whether the question is part of the proof that there is none."""
+    """Yield the conditions for a changed verdict, and whether each query is part of the proof that there is none."""
     ways = [(here, there, here.requirements[name]) for here, there in (sides, sides[::-1]) if name in here.requirements]
     for here, there, clause in ways:
         others = [withstood(one) for one in here.requirements.values() if one.id != name]

@@ -1,6 +1,6 @@
-"""Two packs compared -> text or JSON (schema `supportable/pack-diff/1`): what changed in words, and a deployment that is judged otherwise.
+"""Renders a pack comparison as text or JSON (schema `supportable/pack-diff/1`).
 
-In: the names of the packs, their changes and effects. Out: text. Levels are by these two packs alone, whatever other packs say.
+Levels are computed from these two packs alone.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _OUTCOMES = {"true": "holds", "false": "does not hold", "unknown": "is unknown",
 
 
 def witness_name(effects: Effects, effect: Effect) -> str:
-    """Return what the deployment that shows an effect is called."""
+    """Return the name of an effect's witness deployment."""
     return f"change-{[one.clause for one in effects.effects if one.witness is not None].index(effect.clause) + 1}"
 
 
@@ -67,7 +67,7 @@ def _tally(changes: Sequence[Change]) -> str:
 
 
 def conclusion(effects: Effects) -> str:
-    """Return in a sentence whether any deployment is judged otherwise, and how that is known."""
+    """State whether any verdict changes, and how certain that is."""
     number = sum(one.witness is not None for one in effects.effects)
     days = (
         f"on {effects.days[0]}"
@@ -101,7 +101,7 @@ def _effect(effect: Effect, width: int) -> Iterator[str]:
 
 
 def level(verdict: Verdict) -> str:
-    """Return a verdict in short: its level with the issuer's words, or that it has none."""
+    """Return a verdict's level with the issuer's label, or that there is no verdict."""
     if not verdict.applies:
         return "no verdict"
     named = verdict.level.word.upper() if verdict.level is not None else "UNDECIDED"
@@ -109,12 +109,12 @@ def level(verdict: Verdict) -> str:
 
 
 def because(verdict: Verdict, effect: Effect) -> str:
-    """Return how the clause of an effect stands in a verdict."""
+    """Describe the outcome of an effect's clause in a verdict."""
     return next((_OUTCOMES[one.outcome] for one in verdict.findings if one.clause.id == effect.clause), "is absent or not in force")
 
 
 def _part(part: Part, width: int) -> Iterator[str]:
-    # A cell of a row begins with its column, which stands before it already.
+    # A cell's text starts with its column, which is already shown.
     before, after = ([line.removeprefix(f"{part.name} ") for line in in_words(one)] for one in (part.before, part.after))
     if len(before) == len(after) == 1 and len(part.name) + len(before[0]) + len(after[0]) < width - 12:
         yield f"    {part.name}: {before[0]} -> {after[0]}"
@@ -132,7 +132,7 @@ def _part(part: Part, width: int) -> Iterator[str]:
 
 
 def in_words(value: object) -> list[str]:
-    """Return a part of a pack as lines, as a person would read them."""
+    """Format part of a pack as readable lines."""
     match value:
         case None | "" | ():
             return ["nothing"]

@@ -1,4 +1,4 @@
-"""Judges the examples of a clause by the reference evaluator, and counts the mutants that they notice."""
+"""Evaluates a clause's examples with the reference evaluator, and counts the mutants that they detect."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from supportable.policy.evaluate import evaluate
 from supportable.verdict.judge import outcome_of
 
 STALE_EXAMPLE = "fix the example or the clause"
-"""The hint of an example that was understood, and does not come out as written."""
+"""The hint for a valid example whose outcome differs from the expected one."""
 
 _KINDS = ("fails", "unknown", "holds", "not-applicable", "unknown")
 _WORDS = {"fails": "false", "unknown": "unknown", "holds": "true", "not-applicable": "not applicable"}
 
 
 class ReadyExample:
-    """An example with the deployment that it stands for, to be judged by a clause and by many mutants of it."""
+    """An example with its parsed deployment, ready to be evaluated against a clause and its mutants."""
 
     def __init__(self, example: Example, deployment: Deployment) -> None:
         self.example, self._deployment = example, deployment
@@ -29,14 +29,14 @@ class ReadyExample:
         self._rows: dict[int, tuple[Row, bool]] = {}
 
     def kind(self, clause: Clause, matrices: Iterable[Matrix]) -> str:
-        """Return the kind of example that this is for a clause, on the example's days."""
+        """Return the example's actual outcome for a clause, on the example's dates."""
         tables = [matrix._replace(rows=tuple(filter(self._may_match, matrix.rows))) for matrix in matrices]
         if (as_of := self.example.as_of) is not None:
             tables = [table.on(as_of, self.example.known or as_of) for table in tables]
         return _KINDS[outcome_of(clause, self._deployment, tuple(tables))]
 
     def _may_match(self, row: Row) -> bool:
-        """Whether no cell of a row is false throughout the deployment; if one is, the row neither lists it nor rules it out."""
+        """Whether a row could match the deployment. If one of its cells is false for every item, the row has no effect."""
         if id(row) not in self._rows:
             self._rows[id(row)] = row, all(self._may_hold(cell) for cell in row.cells if cell is not None)
         return self._rows[id(row)][1]
@@ -51,7 +51,7 @@ Ready = list[ReadyExample]
 
 
 class ExampleRun:
-    """What the examples of a pack showed: problems, and of the mutants of its clauses how many were noticed."""
+    """The results of a pack's examples: problems, and the mutants that were detected or survived."""
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
@@ -62,7 +62,7 @@ class ExampleRun:
     def check(
         self, clause: Clause, examples: Iterable[Example], matrices: tuple[Matrix, ...], read: Callable[[Example], Deployment]
     ) -> Ready:
-        """Judge examples of a clause, and return those that can be read."""
+        """Evaluate a clause's examples, and return those that could be parsed."""
         ready: Ready = []
         for example in examples:
             self.examples += 1
@@ -92,9 +92,9 @@ def _tables_of(clause: Clause, matrices: tuple[Matrix, ...]) -> list[Matrix]:
 
 
 class Noticing:
-    """Says whether an example comes out otherwise than written for a changed clause.
+    """Checks whether any example detects a mutant.
 
-    Mutants and examples both follow the order of a table's rows, so the search begins near the example that noticed the last mutant.
+    Mutants and examples both follow the order of a table's rows, so the search starts near the example that detected the last mutant.
     """
 
     def __init__(self, ready: Ready) -> None:
@@ -102,7 +102,7 @@ class Noticing:
         self._last = 0
 
     def notices(self, mutant: Clause, matrices: tuple[Matrix, ...]) -> bool:
-        """Return whether any example notices this mutant."""
+        """Return whether any example detects this mutant."""
         tables = _tables_of(mutant, matrices)
         for number in sorted(range(len(self._ready)), key=lambda number: abs(number - self._last)):
             if self._ready[number].kind(mutant, tables) != self._ready[number].example.kind:

@@ -1,6 +1,6 @@
-"""What can be wrong with a pack though it loads: one value a flaw, with a deployment that shows it where there is one.
+"""The kinds of flaw that a pack can have even though it loads.
 
-In: nothing (values). An error makes `policy lint` fail; a note says what a reader of the pack should know, and does not.
+An error makes `policy lint` fail; a note does not.
 """
 
 from __future__ import annotations
@@ -44,10 +44,9 @@ KINDS = {
 
 
 class Flaw(NamedTuple):
-    """One flaw: what is wrong in a sentence, what to do, which clauses it is about, and the facts that show it.
+    """A flaw: its message, a hint, the clauses concerned, and the facts that demonstrate it.
 
-    `facts` are pairs of a slot (a field, and the item of its listing) and its value, as `authoring/witnesses` gives them; empty where
-    nothing can show it.
+    `facts` is a witness (see `witnesses`), or empty if no deployment can demonstrate the flaw.
     """
 
     severity: str

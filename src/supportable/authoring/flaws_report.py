@@ -1,7 +1,4 @@
-"""Flaws of packs -> lines of text or JSON (schema `supportable/lint/1`), each with its place, what to do, and what shows it.
-
-In: what the analyses of the core found, by pack. Out: text; the deployment files that show flaws are given beside it.
-"""
+"""Renders the results of `policy lint` as text or JSON (schema `supportable/lint/1`)."""
 
 from __future__ import annotations
 
@@ -19,7 +16,7 @@ SCHEMA = "supportable/lint/1"
 
 
 class Checked(NamedTuple):
-    """One pack and what was found in it: problems of its examples, flaws, what is still to do, and how much there is."""
+    """The results for one pack: its size, example problems, flaws and remaining tasks."""
 
     pack: str
     clauses: int
@@ -30,7 +27,7 @@ class Checked(NamedTuple):
 
 
 class Compared(NamedTuple):
-    """What a deep look at all packs of one issuer came to: flaws, values without a way out and of how many, searches, those unfinished."""
+    """The results of `--deep` for one issuer: flaws, values that cannot reach the best tier, and search statistics."""
 
     issuer: str
     flaws: tuple[Flaw, ...]
@@ -42,7 +39,7 @@ class Compared(NamedTuple):
 
 
 class Ending(NamedTuple):
-    """What a look at the ends of support of one issuer came to: dead ends, of how many values that end, those not found out."""
+    """The results of `--dead-ends` for one issuer: flaws, the number of expiring values, and unfinished searches."""
 
     issuer: str
     flaws: tuple[Flaw, ...]
@@ -51,7 +48,7 @@ class Ending(NamedTuple):
 
 
 class FoundFlaws(NamedTuple):
-    """All that was found: pack by pack, and, where it was asked for, issuer by issuer."""
+    """All results: per pack and, if requested, per issuer."""
 
     checked: Sequence[Checked]
     compared: Sequence[Compared]
@@ -65,18 +62,18 @@ class FoundFlaws(NamedTuple):
 
 
 def clean(found: FoundFlaws) -> bool:
-    """Return whether nothing that was found is an error."""
+    """Return whether there are no errors."""
     return not any(flaw.severity == ERROR for flaw in found.flaws) and not any(one.problems for one in found.checked)
 
 
 def witnesses(found: FoundFlaws) -> dict[str, str]:
-    """Return the deployment file that shows each flaw which one can show, by the name of its deployment."""
+    """Return the deployment files that demonstrate flaws, by deployment name."""
     flaws = [flaw for flaw in found.flaws if flaw.facts]
     return {name: witness_file(flaw.facts, name) for name, flaw in ((f"flaw-{number}", flaw) for number, flaw in enumerate(flaws, 1))}
 
 
 def render(found: FoundFlaws, notes: bool, width: int) -> str:
-    """Return what was found as text; notes only if asked for, their number always."""
+    """Return the results as text. Notes are always counted, but listed only if `notes` is set."""
     checked, compared, as_of = found.checked, found.compared, found.as_of
     lines: list[str] = []
     hidden = 0
@@ -138,7 +135,7 @@ def _compared(one: Compared, as_of: str, width: int) -> Iterator[str]:
 
 
 def render_json(found: FoundFlaws) -> str:
-    """Return what was found as JSON."""
+    """Return the results as JSON."""
     checked, compared, as_of = found.checked, found.compared, found.as_of
     numbers = iter(range(1, 1_000_000))
     document = {

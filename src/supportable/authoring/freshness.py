@@ -1,8 +1,8 @@
-"""The text of a document as it was cited and as it is now -> which clauses it still bears out.
+"""Compares a cited document with its current text, to find the clauses that need review.
 
-In: clauses, and texts in Markdown or XML. Out: `Followed`, one a document. What one would get wrong: a text that is wrapped anew, linked
-elsewhere or dated anew says the same; it is compared paragraph by paragraph, by its words alone. A clause is borne out by the paragraph
-that holds the words it quotes, and one that asks a table by every row. A new patch of a release changes no life cycle.
+Markdown and XML are compared paragraph by paragraph, by their words alone, so changes to wrapping, links or page dates are ignored. A
+clause depends on the paragraph that contains its quotation, and on every table row if it uses a table. A new patch release does not
+count as a life-cycle change.
 """
 
 from __future__ import annotations
@@ -22,17 +22,17 @@ UNCHANGED, CHANGED, GONE, NOT_COMPARED = "unchanged", "changed", "gone", "not co
 
 
 class Touched(NamedTuple):
-    """A clause that a change of the text touches, and how."""
+    """A clause affected by a change, and how."""
 
     clause: str
     why: str
 
 
 class Followed(NamedTuple):
-    """What became of a cited document.
+    """The comparison result for one cited document.
 
-    `touched` are the clauses to read again, `lines` the paragraphs that went (`-`) and came (`+`) since it was cited, where that text is at
-    hand; `note` says what else one should know.
+    `touched` are the clauses to review. `lines` are the paragraphs removed (`-`) and added (`+`) since the cited revision, if that is
+    available.
     """
 
     pack: str
@@ -42,13 +42,13 @@ class Followed(NamedTuple):
     lines: tuple[str, ...] = ()
     note: str = ""
     quotations: int = 0
-    """How many literal quotations were looked for in the text."""
+    """The number of literal quotations checked."""
     misquoted: tuple[Touched, ...] = ()
-    """The clauses whose quotation is not in the text that was cited; `why` holds the quotation."""
+    """The clauses whose quotation is not in the cited text; `why` holds the quotation."""
 
 
 class Unwatched(NamedTuple):
-    """A document without a public repository, which only a person can read again."""
+    """A document without a public repository, which must be checked by hand."""
 
     read_on: str
     pack: str
@@ -58,7 +58,7 @@ class Unwatched(NamedTuple):
 
 
 class Clone(NamedTuple):
-    """A repository that documents are kept in, and the day of its clone's newest commit; no day where there is no clone."""
+    """A repository, its number of cited documents, and the date of its clone's newest commit (empty without a clone)."""
 
     repository: str
     documents: int
@@ -66,7 +66,7 @@ class Clone(NamedTuple):
 
 
 class Freshness(NamedTuple):
-    """What became of all documents of some packs. `sources` is the folder of the clones."""
+    """The comparison results for all documents of some packs. `sources` is the folder of the clones."""
 
     followed: Sequence[Followed]
     unwatched: Sequence[Unwatched]
@@ -75,7 +75,7 @@ class Freshness(NamedTuple):
 
 
 class Paragraph(NamedTuple):
-    """A paragraph, list item, heading or row of a table: its text, the words by which it is compared, and whether it is a row."""
+    """A paragraph, list item, heading or table row, with the normalised words by which it is compared."""
 
     text: str
     words: str
@@ -113,9 +113,9 @@ def words_of(text: str) -> str:
 
 
 def paragraphs(text: str) -> list[Paragraph]:
-    """Return the paragraphs of a text in Markdown or XML, without its front matter, comments and markup.
+    """Return the paragraphs of a Markdown or XML text, without front matter, comments and markup.
 
-    The days of a life cycle stand in the front matter: each release is a row.
+    Life-cycle dates are in the front matter, so each release there becomes a row.
     """
     found = _releases(text)
     text = _with_entities(_COMMENT.sub("", FRONT.sub("", text.replace("\r\n", "\n"))))
@@ -151,7 +151,7 @@ def _releases(text: str) -> list[Paragraph]:
 
 
 def follow(pack: Pack, kept: Kept, then: str | None, now: str | None, note: str = "") -> Followed:
-    """Return what became of a document; `then` is its text at the commit that was cited, `None` where it is not at hand."""
+    """Compare a document's cited text `then` (`None` if unavailable) with its current text."""
     clauses = [one for one in pack.clauses if one.citation.document == kept.document]
     if now is None:
         return Followed(pack.id, kept, GONE, tuple(Touched(one.id, "its document no longer exists") for one in clauses), (), note)
@@ -193,7 +193,7 @@ def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], ne
         if rows_differ and not tables.isdisjoint(matrices_read(clause)):
             yield Touched(clause.id, "a table in the document has changed")
         elif not before:
-            # A paraphrase, or words of a part that the file only includes: nothing says where it stood.
+            # A paraphrase, or a quotation from an included file: its position is unknown.
             yield Touched(clause.id, "its quotation is not literally in the cited text")
         elif not after:
             yield Touched(clause.id, "its quotation was removed")
@@ -206,13 +206,13 @@ def _quote(clause: Clause, pack: Pack) -> str:
 
 
 def _holding(clause: Clause, pack: Pack, text: Sequence[Paragraph]) -> set[str]:
-    """Return the paragraphs that hold the words of a clause."""
+    """Return the paragraphs that contain a clause's quotation."""
     quote = _quote(clause, pack)
     return {one.words for one in text if f" {quote} " in f" {one.words} "} if quote else set()
 
 
 def _difference(old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[str]:
-    """Yield the paragraphs that went, with `-`, and those that came, with `+`."""
+    """Yield the removed paragraphs with `-`, and the added ones with `+`."""
     matcher = SequenceMatcher(None, [one.words for one in old], [one.words for one in new], autojunk=False)
     for kind, first, last, start, end in matcher.get_opcodes():
         if kind != "equal":

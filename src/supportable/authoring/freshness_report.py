@@ -1,4 +1,4 @@
-"""What became of cited documents, as text or JSON (schema `supportable/freshness/1`)."""
+"""Renders the results of `policy freshness` as text or JSON (schema `supportable/freshness/1`)."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from supportable.pages.words import counted, filled, printable
 
 SCHEMA = "supportable/freshness/1"
 LINES_MAX = 12
-"""So many paragraphs of a difference are shown; git has the rest."""
+"""The most changed paragraphs shown; git has the rest."""
 
 
 def render(report: Freshness, width: int) -> str:

@@ -1,9 +1,8 @@
-"""Support gaps found from the packs alone: deployments for which the texts of all parties together leave nobody to answer.
+"""Finds support gaps from the packs alone: deployments for which no party is responsible.
 
-In: compiled packs of all issuers (narrowed to documents and dates). Out: `FoundGaps`: each kind of gap once for the clauses that leave it,
-with the fewest facts of a deployment that shows it. For each issuer with a text on cases, and each kind of third-party
-component that it names, the facts that its duties can tell apart are combined, one value of each class, as far as they go
-together; a witness holds only the facts without which the gap is not there.
+For each issuer with case duties, and each kind of third-party component that it names, the search combines the facts that the duties
+distinguish, using one value per class and skipping impossible systems. Each gap is reported once per set of clauses, with a minimal
+witness.
 """
 
 from __future__ import annotations
@@ -33,11 +32,11 @@ from supportable.verdict.deciding import domains
 from supportable.verdict.judge import judge, outcome_of
 
 NEEDED = ("workload.product", "cluster.service")
-"""What a clustered deployment has: a workload and a cluster service."""
+"""The fields that every clustered deployment has."""
 
 COMBINATIONS_MAX = 20_000
 SILENT_MAX = 4_000
-"""How many sets of facts are tried when looking for deployments about which nobody says anything."""
+"""The most sets of facts tried when searching for deployments that no document covers."""
 
 KINDS = ("circle", "silent vendor", "no primary liaison", "no one troubleshoots", "nobody speaks")
 RELATED = {"yes": "related to the workload", "no": "not related to the workload"}
@@ -46,10 +45,10 @@ Facts = tuple[tuple[str, Value | _Absent], ...]
 
 
 class SupportGap(NamedTuple):
-    """A gap with the facts that show it: `provider` is the issuer whose policy would run the case ("" when nobody speaks).
+    """A gap and its witness. `provider` is the issuer whose policy would govern the case (empty if no document applies).
 
-    `issue` is `yes` or `no`: whether the issue is related to the workload. `groups` counts the groups of deployments that have the gap.
-    `others` are further sets of facts about which nobody speaks. `component` is the kind of third party that the case is about.
+    `issue` is `yes` or `no`: whether the issue is related to the workload. `groups` counts the affected groups of deployments. `others`
+    are further uncovered sets of facts. `component` is the kind of third-party component that the case is about.
     """
 
     provider: str
@@ -62,9 +61,9 @@ class SupportGap(NamedTuple):
 
 
 class FoundGaps(NamedTuple):
-    """The gaps, over which fields, how many of all combinations were looked at, and how many groups of deployments they fall into.
+    """The gaps, with the fields, combinations and groups that the search covered.
 
-    `silent_sets` is how many sets of facts were looked at for deployments about which nobody speaks, `silent_of` how many there are.
+    `silent_sets` of `silent_of` sets of facts were checked for deployments that no document covers.
     """
 
     gaps: tuple[SupportGap, ...]
@@ -77,12 +76,12 @@ class FoundGaps(NamedTuple):
 
     @property
     def whole(self) -> bool:
-        """Whether all combinations were looked at."""
+        """Whether all combinations were checked."""
         return self.combinations == self.of and self.silent_sets == self.silent_of
 
 
 def witness_of(facts: Facts, name: str = "witness") -> Deployment:
-    """Return the deployment of which these facts are known and nothing else; a listing of which a fact is known has one item."""
+    """Return a deployment with only these facts. A listing with a known fact has one item."""
     made: dict[str, Fact] = {field: Absent() if value is ABSENT else Known(value) for field, value in facts}
     listings = {}
     for listing in LISTINGS:
@@ -93,7 +92,7 @@ def witness_of(facts: Facts, name: str = "witness") -> Deployment:
 
 
 def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> FoundGaps:
-    """Return the support gaps of these packs; at most `limit` combinations of facts are looked at."""
+    """Return the support gaps of these packs, checking at most `limit` combinations of facts."""
     worlds = [_World(packs, component) for component in _kinds_named(packs)]
     gaps: dict[tuple[str, str, str, tuple[str, ...]], SupportGap] = {}
     groups: set[tuple[str, str, tuple[_Truths, ...]]] = set()
@@ -135,7 +134,7 @@ def _kinds_named(packs: Sequence[Compiled]) -> list[Component]:
 
 
 def silent_makers(packs: Sequence[Pack]) -> list[str]:
-    """Return the cluster services whose maker's texts were looked for, and of whose maker no clause says what it does in a case."""
+    """Return the cluster services whose vendor's documents were searched for, and for whose vendor no case duty is known."""
     sought = [test for pack in packs for one in pack.looked_for for _, test in one.about if len(one.about) == 1]
     services = [str(value) for one in sought if isinstance(one, Is) and one.field == "cluster.service" for value in one.values]
     duties = [(one, pack) for pack in packs for one in pack.clauses if one.kind == "duty" and one.party == "cluster-vendor"]
@@ -147,20 +146,20 @@ _Truths = tuple[Truth, Truth]
 """Whether a duty applies: as the deployment is, and with the component removed."""
 
 _Key = tuple[str, str, tuple[str, ...]]
-"""The issue, the kind of gap and the clauses that leave it."""
+"""The issue, the kind of gap, and the clauses that cause it."""
 
 
 class _World:
-    """The texts of all parties on one kind of component, and what they come to for a deployment; what was explored once is remembered."""
+    """The duties of all parties for one kind of component, with cached explorations per deployment."""
 
     def __init__(self, packs: Sequence[Compiled], component: Component) -> None:
         self.packs, self.component = packs, component
-        # An act that a case knows no effect of moves nobody nearer to an answer; its conditions would only multiply the combinations.
+        # Acts without a known effect cannot resolve a case, and their conditions would only multiply the combinations.
         self.texts = [(one.pack, list(_duties_in(one.pack, component))) for one in packs]
         self.compiled = [compile_pack(pack._replace(clauses=tuple(clauses))) for pack, clauses in self.texts if clauses]
-        # Of another issuer's packs only the vendors' texts count: its customers and its own support are no parties of this case.
+        # From another issuer's packs only vendor duties count: its customers and support are not parties to this case.
         self.clauses = [(pack.issuer, clause) for pack, own in self.texts for clause in own]
-        # Who says nothing of cases leaves the same gap everywhere, and runs none.
+        # An issuer without case duties has the same gap everywhere, and governs no case.
         is_default = component == CLUSTER_SERVICE
         self.issuers = tuple(dict.fromkeys(issuer for issuer, clause in self.clauses if is_default or clause.components))
         self.places = {
@@ -173,7 +172,7 @@ class _World:
         self.explored: dict[tuple[str, tuple[_Truths, ...]], dict[_Key, Gap]] = {}
 
     def combinations(self, issuer: str) -> Iterator[Facts]:
-        """Yield the deployments that the duties in a case with an issuer can tell apart."""
+        """Yield the deployments that the duties in a case with an issuer distinguish."""
         for system in self.systems[issuer]:
             yield from ((*system, *more) for more in product(*self._further(issuer)))
 
@@ -190,7 +189,7 @@ class _World:
         return tuple(Duty(self.clauses[place][1], *truths[place], self.component) for place in self.places[issuer])
 
     def truths(self, facts: Facts) -> list[_Truths]:
-        """Return of every duty, whoever wrote it, whether it applies."""
+        """Return for every duty, from any issuer, whether it applies."""
         here = witness_of(facts)
         without = without_component(here, self.component)
         return list(zip(self._truths(here), self._truths(without), strict=True))
@@ -201,7 +200,7 @@ class _World:
         return [TRUE if code == APPLIES else FALSE if code == NOT_APPLICABLE else UNKNOWN for code in codes]
 
     def speaks(self, issuer: str, facts: Facts) -> bool:
-        """Return whether something of an issuer is known to be in a deployment, and it says, or may say, anything about it."""
+        """Return whether an issuer is involved in a deployment and its rules may apply."""
         involved = involved_issuers()
         if issuer in involved and not any(fits(when, dict(facts)) for when in involved[issuer]):
             return False
@@ -219,13 +218,13 @@ class _World:
         duties = self.duties(issuer, facts)
         kept, gap = facts, self.gaps(issuer, duties)[key]
         cited = [one for one in duties if one.clause in gap.clauses]
-        # What is written last is dropped first: it is what the fewest clauses read.
+        # Drop the last facts first: the fewest clauses read them.
         for fact in reversed(facts):
             fewer = tuple(one for one in kept if one != fact)
             if fact[0] in NEEDED or not self.speaks(issuer, fewer):
                 continue
             duties = self.duties(issuer, fewer)
-            # A witness says what makes the cited texts apply: of VMware's, that the hypervisor is VMware's.
+            # A witness keeps the facts that make the cited clauses apply, such as the hypervisor for VMware's.
             found = self.gaps(issuer, duties).get(key) if all(one in duties for one in cited) else None
             if found is not None:
                 kept, gap = fewer, found
@@ -235,7 +234,7 @@ class _World:
 def _duties_in(pack: Pack, component: Component) -> Iterator[Clause]:
     for clause in pack.clauses:
         duty = duty_for(clause, component) if clause.kind == "duty" else None
-        # What holds in every case is looked at with the cluster service; with the other kinds only help matters of it.
+        # General duties are explored with the cluster service. For other kinds, only the duty to help matters among them.
         if duty is not None and duty.act in ACTS and (component == CLUSTER_SERVICE or duty.components or duty.act == HELP):
             yield duty
 
@@ -248,7 +247,7 @@ def _gaps(duties: tuple[Duty, ...]) -> Iterator[tuple[_Key, Gap]]:
     duties = tuple(one for one in duties if one.applies is not FALSE)
     for gap in support_gaps(explore(duties), duties):
         yield _key("yes", gap), gap
-    # An issue that has nothing to do with the workload is another gap only where a text makes the difference, from the very start.
+    # An unrelated issue is a separate gap only if a clause makes that distinction from the start.
     for gap in support_gaps(explore(duties, State(related="no")), duties):
         if gap.kind == "no one troubleshoots" and not gap.course and any(clause.act == "help-troubleshoot" for clause in gap.clauses):
             yield _key("no", gap), gap
@@ -259,7 +258,7 @@ def _key(issue: str, gap: Gap) -> _Key:
 
 
 def _domains(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Value | _Absent, ...]]:
-    """Return for each field that these clauses read before they apply one value of each class that they can tell apart."""
+    """Return, for each field in the scope of these clauses, one value per class that they distinguish."""
     read = [(clause._replace(requires=None), pack.matrices) for clause, pack in clauses]
     counts: dict[str, int] = dict.fromkeys(NEEDED, 0)
     for clause, matrices in read:
@@ -272,10 +271,10 @@ def _domains(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Value | 
 
 
 def _systems(values: Mapping[str, tuple[Value | _Absent, ...]]) -> list[Facts]:
-    """Return the systems that can be built of these values; a field of which no value goes with the others stays unknown."""
+    """Return the possible systems with these values. A field with no compatible value stays unknown."""
     systems: list[Facts] = [()]
     for name in (one for one in values if one in OF_A_SYSTEM):
-        # The value that stands for all that no clause names may go with nothing; `other` goes with all. Of releases the newer come first.
+        # The representative of unnamed values may be compatible with nothing, so add `other`. Newer releases come first.
         choice = dict.fromkeys((*values[name], "other") if name in NEEDED else reversed(values[name]))
         longer = [(one, [(*one, (name, value)) for value in choice if is_possible({**dict(one), name: value})]) for one in systems]
         systems = [system for one, many in longer for system in many or [one]]
@@ -283,10 +282,7 @@ def _systems(values: Mapping[str, tuple[Value | _Absent, ...]]) -> list[Facts]:
 
 
 def _silence(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int, int]:
-    """Return the deployments about which no document of any issuer says anything, as one gap with the fewest facts first.
-
-    With it come how many sets of facts were looked at, and of how many.
-    """
+    """Return the deployments that no document covers as one gap, smallest first, with the numbers of sets checked and in total."""
     clauses = [(clause, one.pack) for one in packs for clause in one.pack.clauses if clause.kind == "requirement"]
     values = _domains(clauses)
     silent: list[Facts] = []
@@ -311,7 +307,7 @@ def _silence(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int, int]:
 
 
 def _further_facts(values: Mapping[str, tuple[Value | _Absent, ...]]) -> Iterator[Facts]:
-    """Yield sets of up to two facts beside workload and cluster service, small ones first."""
+    """Yield sets of up to two facts other than workload and cluster service, smallest first."""
     others = [(name, value) for name in values if name not in NEEDED for value in values[name]]
     for size in range(3):
         for more in combinations(others, size):

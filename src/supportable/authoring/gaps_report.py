@@ -1,7 +1,6 @@
-"""Support gaps -> text or JSON (schema `supportable/gaps/1`), each with a deployment file that shows it.
+"""Renders support gaps as text or JSON (schema `supportable/gaps/1`).
 
-In: what `authoring/gaps` found, and the packs it was found in. Out: text. A witness is written as a deployment file in YAML, which
-`supportable check` and `supportable case rehearse` take as it is.
+Each witness is a YAML deployment file that `supportable check` and `supportable case rehearse` accept.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ SCHEMA = "supportable/gaps/1"
 
 
 def name_of(number: int) -> str:
-    """Return what the witness of a gap is called."""
+    """Return the name of a gap's witness."""
     return f"gap-{number}"
 
 
@@ -41,7 +40,7 @@ def witness_file(gap: SupportGap, number: int) -> str:
 def render(
     found: FoundGaps, packs: Iterable[Pack], as_of: str, width: int, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()
 ) -> str:
-    """Return the gaps as text; `makers` are the cluster services of whose makers no text on cases is known."""
+    """Return the gaps as text. `makers` are the cluster services whose vendors have no known case policy."""
     packs = list(packs)
     sources = {clause.id: pack for pack in packs for clause in pack.clauses}
     lines = filled(f"{counted(len(found.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)

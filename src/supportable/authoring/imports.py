@@ -1,7 +1,6 @@
-"""The use cases of importing: files of somebody else's data in, the folder of a pack out.
+"""The import and export commands for life cycles and catalogues.
 
-In: files of endoflife.date, or a catalogue and its mapping; and the folder to write. Out: a text that says what was written and what was
-left out. Nothing is written unless every file is right and the pack made of them loads and its examples come out as written.
+Nothing is written unless every input is valid, the generated pack loads, and its examples pass.
 """
 
 from __future__ import annotations
@@ -26,9 +25,9 @@ from supportable.policy.packs import parse_files
 
 
 def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published: str | None = None, revision: str | None = None) -> str:
-    """Make a pack of files with life cycles; raise `LifeCycleError` with all problems of all files.
+    """Create a pack from life-cycle files, or raise `LifeCycleError` with the problems of all files.
 
-    `published` and `revision` are of the files that name no day themselves; without `published` their history in git dates the rows.
+    `published` and `revision` apply to undated files. Without `published`, their git history dates the rows.
     """
     problems = Problems()
     lives: list[LifeCycle] = []
@@ -55,7 +54,7 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
 
 
 def _dated(life: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
-    """Return a life cycle with what the history of its file tells, where that lies in a checkout."""
+    """Return a life cycle dated by its file's git history, if the file is in a checkout."""
     checkout = checkout_around(path)
     if checkout is None:
         return life
@@ -67,7 +66,7 @@ def _dated(life: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
 
 
 def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
-    """Write the life cycles of an imported pack as OpenEoX Core documents, one a release; say what the format cannot express."""
+    """Export an imported pack as OpenEoX Core documents, one per release, and report what the format cannot express."""
     [pack] = named_packs([name], packs)
     found = rows_of(pack)
     if not found:
@@ -94,7 +93,7 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
 
 
 def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: str) -> str:
-    """Make a pack of a catalogue; raise `CatalogueError` with all problems of the mapping, or of the catalogue read by it."""
+    """Create a pack from a catalogue, or raise `CatalogueError` with all problems of the mapping or the rows."""
     problems = Problems()
     tree = read_mapping(mapping_path, problems)
     mapping = parse_mapping(tree, problems) if tree is not None else None
@@ -115,7 +114,7 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
 
 
 def _check_documents(lives: Sequence[LifeCycle]) -> None:
-    """Raise `LifeCycleError` for what is wrong with documents of one release only when they are taken together."""
+    """Raise `LifeCycleError` for problems that appear only when single-release documents are combined."""
     for life in lives:
         named = [(row.release, row.service_pack) for row in life.rows]
         twice = next((row.cycle for row, one in zip(life.rows, named, strict=True) if named.count(one) > 1), None)

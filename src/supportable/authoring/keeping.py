@@ -1,7 +1,4 @@
-"""The use cases of keeping packs right: how typical systems come out, the tables of `docs/packs.md`, and what became of cited texts.
-
-In: names and folders of packs, and of clones. Out: texts, and whether all is well.
-"""
+"""The pack maintenance commands: results for typical systems, the tables of `docs/packs.md`, and document freshness."""
 
 from __future__ import annotations
 
@@ -26,13 +23,13 @@ from supportable.policy.upkeep import Kept, kept_where
 
 
 def typical_systems(packs: Sequence[Path | str], cache: Path | None = None) -> list[Outcome]:
-    """Return how the typical systems come out by the packs that ship and `packs`, on the newest day on which a document was read."""
+    """Evaluate the typical systems with the built-in packs and `packs`, on the newest date on which a document was retrieved."""
     today, kept = newest_day(whole_packs(packs, (), cache)), Cache(cache)
     return outcomes(load_systems(), lambda day: compiled_packs(Question(packs=tuple(packs), as_of=day, known=today), cache=kept), today)
 
 
 def systems_coverage(packs: Sequence[Path | str], form: str, width: int, cache: Path | None = None) -> tuple[str, bool]:
-    """Return the typical systems as text or JSON, and whether a document was looked for wherever none covers one."""
+    """Return the typical systems as text or JSON, and whether every uncovered one has a recorded search for a document."""
     from supportable.authoring import systems_report
 
     found = typical_systems(packs, cache)
@@ -41,7 +38,7 @@ def systems_coverage(packs: Sequence[Path | str], form: str, width: int, cache: 
 
 
 def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> str:
-    """Return the tables of the packs that ship and `packs`, as Markdown."""
+    """Return the tables of the built-in packs and `packs`, as Markdown."""
     from supportable.authoring.packs_table import render
 
     loaded = whole_packs(packs, (), cache)
@@ -49,7 +46,7 @@ def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> s
 
 
 def followed(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None) -> Freshness:
-    """Return what became of each document, as far as the clones in `sources` tell."""
+    """Compare each cited document with the clones in `sources`."""
     checkouts = find_checkouts(sources) if sources is not None else {}
     if sources is not None and not checkouts:
         raise UsageError(f"there is no clone in `{sources}`", None, "omit `--sources` to get the `git clone` commands")
@@ -90,7 +87,7 @@ def _followed(pack: Pack, kept: Kept, checkout: Checkout | None) -> Followed:
 
 
 def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None, form: str, width: int) -> tuple[str, str]:
-    """Return what became of the cited documents as text or JSON, and the worst state of any."""
+    """Return the freshness report as text or JSON, and the worst state of any document."""
     from supportable.authoring import freshness_report
 
     found = followed(names, packs, sources)

@@ -1,7 +1,6 @@
-"""All packs of a day -> in which of them time has left something behind, pack by pack.
+"""Collects the flaws of outdated packs, such as missing releases and superseded documents.
 
-In: packs with their upkeep, and which of them ship. Out: flaws by pack: errors in a pack that ships, notes in a user's own,
-whose author may have another reason.
+They are errors in a built-in pack and notes in a user's own, whose author may have other reasons.
 """
 
 from __future__ import annotations
@@ -18,12 +17,12 @@ from supportable.policy.upkeep import Upkeep
 
 
 def newest_day(packs: Iterable[Pack]) -> str:
-    """Return the newest day on which a document of the packs was read."""
+    """Return the newest date on which a document of the packs was retrieved."""
     return max((document.retrieved for pack in packs for document in pack.documents), default=NO_DAY)
 
 
 def left_behind(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], shipped: Collection[str], day: str) -> dict[str, list[Flaw]]:
-    """Return the flaws of each pack on a day (by default the newest on which a document was read)."""
+    """Return each pack's flaws on a date, by default the newest on which a document was retrieved."""
     day = day or newest_day(packs)
     selected = [select(pack, (), day, day) for pack in packs]
     severity = {pack.id: ERROR if pack.id in shipped else NOTE for pack in packs}

@@ -1,7 +1,6 @@
-"""The rows of one imported table -> the examples of the clause that asks it, as they are written into the pack.
+"""Generates the examples for the clause of an imported life-cycle table.
 
-In: a life cycle with the rows of that table, and the day it was retrieved. Out: examples by their kind. An example without `known` is
-judged by what was known on its own day, so where rows say when they became known, each example names a day for it.
+An example without `known` uses what was known on its own date. So if rows have publication dates, every example gets a `known` date.
 """
 
 from __future__ import annotations
@@ -14,10 +13,10 @@ from supportable.facts.dates import NO_DAY, day_after, day_from
 
 
 def over_releases(life: LifeCycle, retrieved: str) -> list[Cell]:
-    """Return the releases whose every service pack had ended when the data was read, each with the last of these days.
+    """Return the releases whose service packs had all expired when the data was retrieved, each with the last of those dates.
 
-    Whoever knows the release alone knows as much. A release with a service pack in support may get another one, and documents of
-    OpenEoX are of one service pack each: some may not have been given.
+    Such a release can be judged without knowing the service pack. A release with a supported service pack may get another. OpenEoX input
+    is skipped: it has one document per service pack, and some may be missing.
     """
     last: dict[str, Cell] = {}
     for row in life.rows:
@@ -31,7 +30,7 @@ def _end(row: Cell) -> str:
 
 
 def examples_of(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
-    """Return examples on both sides of each last day, and of each day on which one became known."""
+    """Return examples on both sides of each end date, and of the date on which it became known."""
     current = life._replace(rows=tuple(row for row in life.rows if row.withdrawn is None))
     found = _of_ends(current, retrieved)
     newest = max(row.known or "" for row in life.rows)
@@ -44,7 +43,7 @@ def examples_of(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
 
 
 def _of_knowing(life: LifeCycle, over: list[Cell], retrieved: str) -> Iterator[tuple[str, str, str]]:
-    """Yield kind, day of knowing and example: before a row is known its release is neither supported nor past its end."""
+    """Yield kind, `known` date and example. Before a row is known, its release is neither supported nor expired."""
     replaced = {(row.release, row.service_pack) for row in life.rows if row.withdrawn is not None}
     for row in life.rows:
         known, day = row.known or retrieved, row.until or retrieved
@@ -67,7 +66,7 @@ def _known_on(known: str, example: str) -> str:
 
 
 def _of_ends(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
-    """Both sides of each last day, and what keeps every cell of every row from being left out unseen."""
+    """Return examples on both sides of each end date, and those that detect a dropped cell in any row."""
     last = max(life.rows, key=lambda row: row.until or "9999-12-31")
     day = last.until or retrieved
     holds = [_example(life, row.until or retrieved, row) for row in life.rows]

@@ -1,7 +1,6 @@
-"""Files with life cycles -> trees with places; and the folder of the pack made from them, written whole or not at all.
+"""Reads life-cycle files with line numbers, and writes the imported pack atomically.
 
-In: a product file of endoflife.date (Markdown with YAML front matter), or an answer of its API (JSON). Out: the tree, in which a line is a
-line of the file. Only the front matter is read: what stands below it is prose.
+The input is an endoflife.date product file (only its YAML front matter is read) or a JSON response of its API.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ _IMPORTED = "# Made by `supportable policy import-"
 
 
 def read_tree(path: Path, problems: Problems) -> Node | None:
-    """Return the tree of one file; what is wrong with it goes into `problems`."""
+    """Return the parsed file, adding any errors to `problems`."""
     try:
         if path.stat().st_size > SIZE_MAX:
             raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", None, "specify the file of a single product")
@@ -43,7 +42,7 @@ def read_tree(path: Path, problems: Problems) -> Node | None:
 
 
 def _front_matter(data: bytes) -> bytes | None:
-    """Return the part between the first two lines `---`, with an empty line for the first, so that lines keep their numbers."""
+    """Return the text between the first two `---` lines, padded so that line numbers stay correct."""
     lines = data.removeprefix(b"\xef\xbb\xbf").splitlines()
     if not lines or lines[0].rstrip() != b"---":
         return None
@@ -52,9 +51,9 @@ def _front_matter(data: bytes) -> bytes | None:
 
 
 def save_pack(folder: Path, files: Mapping[str, str]) -> None:
-    """Write the folder of a pack whole or not at all; a pack that was imported before is replaced, anything else is not touched.
+    """Write a pack folder atomically. A previously imported pack is replaced; any other folder is refused.
 
-    The vocabulary and the topics of the pack that is replaced are kept.
+    The vocabulary and topics of a replaced pack are kept.
     """
     if folder.exists() and not _is_imported(folder):
         raise UsageError(f"`{folder}` already exists and is not an imported pack", None, "specify a folder that does not exist")

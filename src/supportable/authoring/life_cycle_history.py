@@ -1,7 +1,6 @@
-"""Revisions of a product file of endoflife.date -> the days that each gives for its releases, and since when each day stands there.
+"""Finds when each end date first appeared in the git history of an endoflife.date product file.
 
-In: texts, each with the day of its commit. Out: entries, and a life cycle whose rows say when they became known. What one would get wrong:
-old revisions call releases and keys otherwise ("RHEL 7", `support`), so a day counts under any key of its release that is no release date.
+Old revisions use other names for releases and keys ("RHEL 7", `support`), so a date counts under any key except a release date.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ _NOT_THE_NUMBER = re.compile(r"^\D+| '[^']*'")
 
 
 class Entry(NamedTuple):
-    """One release in a product file, with each key that holds a day, `true` or `false`; the day of its latest patch is left out."""
+    """A release in a product file, with every key whose value is a date or a boolean, except those of its latest patch."""
 
     cycle: str
     label: str
@@ -29,7 +28,7 @@ class Entry(NamedTuple):
 
 
 class _Seen(NamedTuple):
-    """A release in one revision: the day of the commit, its name in values of ours, and the days on which something of it ends."""
+    """A release in one revision: the commit date, its identifiers, and its end dates."""
 
     day: str
     release: str
@@ -38,7 +37,7 @@ class _Seen(NamedTuple):
 
 
 def entries(text: str) -> list[Entry]:
-    """Return the releases in the front matter of a text; none where it is no product file."""
+    """Return the releases in a text's front matter; none if it is not a product file."""
     front = FRONT.match(text.replace("\r\n", "\n"))
     tree = read_marked(front[1].encode(), "front matter")[0] if front else None
     releases = tree.get("releases") if isinstance(tree, Table) else None
@@ -52,9 +51,9 @@ def entries(text: str) -> list[Entry]:
 
 
 def with_history(life: LifeCycle, revisions: Iterable[tuple[str, str]], otherwise: str) -> LifeCycle:
-    """Return a life cycle in which each day is known from the oldest revision that has it; from `otherwise` where none has.
+    """Return a life cycle in which each date is known from the oldest revision that has it, or else from `otherwise`.
 
-    Where no revision names any of its releases, it stays as it is.
+    It is unchanged if no revision names any of its releases.
     """
     seen = [one for day, text in revisions for entry in entries(text) for one in _seen(life.product, entry, day)]
     if not seen:
@@ -79,6 +78,6 @@ def _seen(product: Product, entry: Entry, day: str) -> list[_Seen]:
 
 
 def _is_of(one: _Seen, row: Cell) -> bool:
-    """Whether an entry speaks of a row; one without a service pack does of all that were out by then."""
+    """Whether an entry describes a row. An entry without a service pack covers all that were released by then."""
     whole = one.service_pack is None and (not row.service_pack or (row.since or "") <= one.day)
     return one.release == row.release and (whole or one.service_pack == row.service_pack)

@@ -1,7 +1,7 @@
-"""Life cycles of one issuer's products -> the files of a pack that judges by them, with examples on both sides of each last day.
+"""Generates the files of a pack from the life cycles of one issuer's products.
 
-In: life cycles and the day they were retrieved. Out: texts by file name. The examples are made with the rows, so they show that the pack
-says what the file said, not that the file is right.
+The examples are generated from the rows, so they show that the pack matches the input, not that the input is right. The built-in
+imported packs come from these texts, and the quotations are part of each clause's digest.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ _ENDED_AFTER_WHY = "This is the last day that the data gives for the release; no
 
 
 class _Ending(NamedTuple):
-    """One requirement: the rows with the day that it goes by, the table and the clause that hold it, and the tier that remains."""
+    """One generated requirement: its table, clause, text, the tier at which it caps, and its rows."""
 
     table: str
     clause: str
@@ -64,9 +64,9 @@ class _Ending(NamedTuple):
 def pack_files(
     name: str, lives: Sequence[LifeCycle], retrieved: str, published: str | None = None, revision: str | None = None
 ) -> dict[str, str]:
-    """Return the files of the pack `name`; all life cycles are of one issuer's products.
+    """Return the files of the pack `name`. All life cycles must belong to one issuer.
 
-    `published` is the day from which files without a date count as known, `revision` what they are called; an answer has its own day.
+    `published` and `revision` apply to undated files; an API response has its own date.
     """
     files = {"pack.yaml": _head(name, lives, retrieved, published, revision)}
     for life in lives:
@@ -88,7 +88,7 @@ def _endings(life: LifeCycle) -> list[_Ending]:
     endings = [_Ending(table="releases", clause="within-life-cycle", says="within its life cycle", tier=first, rows=life.rows)]
     if after is not None and after != _WITHOUT_END:
         rows = tuple(one for row in life.rows for one in _to_last_day(row))
-        # Where no last day is announced there is nothing to judge by.
+        # Without an announced end date there is nothing to evaluate.
         if any(row.until is not None for row in rows):
             endings.append(
                 _Ending(
@@ -99,14 +99,14 @@ def _endings(life: LifeCycle) -> list[_Ending]:
 
 
 def _after(life: LifeCycle) -> str | None:
-    """Return the tier between the two days of a row, where the issuer still helps everybody then."""
+    """Return the tier between a row's two end dates, if the issuer still helps everyone then."""
     if life.origin == OPENEOX:
         return _SECURITY_ENDED if any(row.added_until for row in life.rows) else None
     return life.product.after
 
 
 def _to_last_day(row: Cell) -> list[Cell]:
-    """Return a row with the last day that the data gives; before it, one without an end while only the earlier day was known."""
+    """Return a row with its final end date, preceded by an open-ended row for the time when only the earlier date was known."""
     until = None if row.added_until == NO_DAY else row.added_until or row.until
     last = row._replace(until=until, known=row.added_known or row.known)
     if row.known is None or last.known is None or not row.known < last.known <= (until or NO_DAY):
@@ -229,8 +229,8 @@ def _additions(life: LifeCycle) -> str:
 
 
 def _not_out(life: LifeCycle) -> list[tuple[Cell, None, str]]:
-    """Return each release and each service pack with the day before it came out; the row without a service pack speaks for all."""
-    # That a release is not out yet needs no publication, and gives neither a yes nor a no.
+    """Return each release and service pack with the day before its release. A row without a service pack covers all."""
+    # That a release did not exist yet needs no publication date, and gives neither a yes nor a no.
     dated = [(row._replace(known=None), row.since) for row in life.rows if row.since is not None]
     first = {row.release: (row._replace(service_pack=None), day) for row, day in dated if not row.service_pack}
     later = [(row, day) for row, day in dated if row.service_pack]
@@ -342,7 +342,7 @@ def _sold_for(life: LifeCycle) -> str:
 def _offer(life: LifeCycle) -> str:
     lifted, bought = f"{_document(life)}.within-life-cycle", life.product.bought
     if not life.product.workload:
-        # A node that is still within its life cycle needs nothing, and one after the days of the addition has no use of it.
+        # A node within its life cycle needs no extended support, and one past its end cannot use it.
         within_days = f"{{in_matrix: {_document(life)}.releases}}, {{all: [{{in_matrix: {_document(life)}.additions}}, {bought}]}}"
         bought = f"{{every: {{nodes: {{any: [{within_days}]}}}}}}"
     included = f" included: {life.product.included}," if life.product.included else ""
@@ -352,7 +352,7 @@ def _offer(life: LifeCycle) -> str:
 def _failed(life: LifeCycle, ending: _Ending) -> str:
     release, pack = _fields(life)
     what = "All support" if ending.table != "releases" else "Support"
-    # The newer releases of a workload have no service packs, which in brackets reads well, too.
+    # Newer application releases have no service packs, so it goes in brackets.
     served = f"({{{pack}}})" if life.product.workload else f"{{{pack}}}"
     return f"{what} for {{{release}}}[ {served}] ended[ on {{end}}]."
 
@@ -363,5 +363,5 @@ def _fix(life: LifeCycle, ending: _Ending) -> str:
 
 
 def _written(text: str) -> str:
-    """Return a text as YAML, in quotes whatever it holds."""
+    """Format a string as quoted YAML."""
     return json.dumps(text, ensure_ascii=False)

@@ -1,4 +1,4 @@
-"""`packs/life-cycle-products.yaml` -> the products whose life cycles can be imported, and what their vendors offer after the end."""
+"""Reads `packs/life-cycle-products.yaml`: the products whose life cycles can be imported, and their extended support."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ _CODE_NAME = re.compile(r" '[^']*'")
 
 
 class Product(NamedTuple):
-    """A product of endoflife.date that our fields can name. `workload` is the value of `workload.product`, `None` for a system.
+    """An endoflife.date product that maps to our fields. `workload` is its `workload.product`, or `None` for an operating system.
 
-    `pattern` finds `cycle` and `service_pack` in the name of a cycle or, with `of_label`, in its label. The cycle is put into `release`,
-    unless it is `renamed`.
+    `pattern` extracts `cycle` and `service_pack` from a cycle's name or, with `of_label`, its label. The cycle is inserted into
+    `release` unless it is `renamed`.
 
-    `addition` is what the issuer sells for the time after the end, for `addition_years` at most; `bought` and `not_sold` are conditions
-    on who has it and who cannot, and `included` is its name where an edition includes it. `after` is the tier of that time where the issuer
-    still helps without it; with `product_alone` it helps with the products on this system.
+    `addition` is the extended support that the issuer sells, for at most `addition_years`. `bought` and `not_sold` are conditions on who
+    has it and who cannot get it; `included` is its name where an edition includes it. `after` is the tier after the end of support if
+    the issuer still helps without it. With `product_alone`, it helps with the applications on this system.
 
-    `limits`, `way_out` and `note` are sentences for the statement on the addition, the fix, and the note on the document.
+    `limits`, `way_out` and `note` are sentences for the offer, the fix and the document's note.
     """
 
     name: str
@@ -50,7 +50,7 @@ class Product(NamedTuple):
     note: str
 
     def translate(self, cycle: str, label: str) -> tuple[str, int | None] | None:
-        """Return the release and the service pack (`None` where the cycle names none), or nothing where our fields have no value."""
+        """Return the release and service pack (`None` if the cycle has none), or `None` if the cycle does not match."""
         if self.pattern:
             found = re.fullmatch(self.pattern, _CODE_NAME.sub("", label) if self.of_label else cycle)
             if found is None:
@@ -102,4 +102,4 @@ def _read() -> tuple[dict[str, Product], dict[str, str]]:
 
 
 PRODUCTS, TIERS = _read()
-"""The products by name, and the text of each tier that a vendor grants after the end."""
+"""The products by name, and the text of each tier that a vendor grants after the end of support."""

@@ -1,8 +1,8 @@
-"""Files of endoflife.date -> the life cycle of one product in our own fields, with what was left out and why.
+"""Parses endoflife.date data into the life cycle of one product, recording what was skipped and why.
 
-In: the tree of a product file (`products/*.md`), of an answer of the API (`/api/v1/products/NAME`), or of the older API
-(`/api/NAME.json`, a list). Out: `LifeCycle`. The data is kept by a community: nobody but the issuer can say that it is right.
-A date is taken for the last day that still counts, as the tables of Microsoft, Red Hat and SUSE mean it.
+It reads a product file (`products/*.md`), an API response (`/api/v1/products/NAME`) or a response of the older API (`/api/NAME.json`).
+The data is community-maintained; only the issuer can confirm it. An end date is the last supported day, as in the tables of Microsoft,
+Red Hat and SUSE.
 """
 
 from __future__ import annotations
@@ -19,11 +19,10 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
 class Cell(NamedTuple):
-    """One release of a life cycle. `until` is `None` while no end is announced, `service_pack` where every one counts.
+    """One release of a life cycle. `until` is `None` if no end is announced; `service_pack` is `None` if the row covers all.
 
-    `added_until` is the last day of what the issuer sells in addition, where there is one after `until`; `since` the day it came out.
-    `known` and `added_known` are the days from which the two ends count as known, where a history tells them; `withdrawn` is the day on
-    which another row took the place of this one.
+    `added_until` is the end of extended support, if later than `until`. `since` is the release date. `known` and `added_known` are the
+    dates from which the two ends count as known. `withdrawn` is the date on which another row replaced this one.
     """
 
     cycle: str
@@ -38,7 +37,7 @@ class Cell(NamedTuple):
 
 
 class LeftOut(NamedTuple):
-    """A cycle that gives no row, where it stands, and why; `release` is the value of ours that it belongs to, where there is one."""
+    """A skipped cycle, its location and the reason. `release` is the matching identifier, if any."""
 
     place: Place
     cycle: str
@@ -47,9 +46,9 @@ class LeftOut(NamedTuple):
 
 
 class LifeCycle(NamedTuple):
-    """What a file says of one product. `published` is the day the answer was made, where it says so; `origin` is whose form it has.
+    """The life cycle of one product. `published` is the date of an API response; `origin` is the input format.
 
-    `revision` names the commit whose history dated the rows; `cut_off` says that the clone lacks the beginning of that history.
+    `revision` names the commit whose history dated the rows. `cut_off`: the clone is shallow.
     """
 
     product: Product
@@ -65,7 +64,7 @@ OPENEOX = "OpenEoX"
 
 
 def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | None:
-    """Return the life cycle that a tree writes; `stem` is the file's name without its ending, for the shape that names no product."""
+    """Parse a life cycle. `stem` is the file name without its extension, for the format that does not name the product."""
     if isinstance(tree, Items):
         return _life_cycle(tree, Scalar(stem, tree.place), tree, _OLD_API, None, problems)
     if not isinstance(tree, Table):
@@ -80,7 +79,7 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
 
 
 class _Shape(NamedTuple):
-    """What the parts of one release are called. `flag` is the key that says whether it has ended, where that is apart from the day."""
+    """The keys of a release in one input format. `flag` says whether it has ended, if that is separate from the date."""
 
     cycle: str
     label: str
@@ -155,14 +154,14 @@ def _release(entry: Table, product: Product | None, shape: _Shape, found: list[C
 
 
 def at_most(added: str | None, until: str | None, years: int | None) -> str | None:
-    """Return the last day of an addition, in no later year than it can last."""
+    """Return the end of extended support, limited to the year of its maximum duration."""
     if added is None or until is None or years is None or int(added[:4]) <= int(until[:4]) + years:
         return added
     return f"{int(until[:4]) + years}{until[4:].replace('-02-29', '-02-28')}"
 
 
 def named_release(product: Product, cycle: str, label: str) -> tuple[tuple[str, int | None] | None, str]:
-    """Return release and service pack in values of ours; where there is none, nothing and the reason."""
+    """Return the identifiers of a release and service pack, or `None` and the reason."""
     named = product.translate(cycle, label)
     field = FIELDS["workload.release" if product.workload else "nodes.os.release"]
     if named is None or named[0] not in field.values:
@@ -171,7 +170,7 @@ def named_release(product: Product, cycle: str, label: str) -> tuple[tuple[str, 
 
 
 def _added(node: Node | None, until: str | None) -> str | None:
-    """Return the last day of what is sold in addition; `true`, `false` and days that add nothing are none."""
+    """Return the end of extended support, or `None` for a boolean or a date that is not later than `until`."""
     day = _day(node)
     return day if day is not None and until is not None and until < day else None
 
@@ -181,7 +180,7 @@ def _day(node: Node | None) -> str | None:
 
 
 def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[str | None, bool]:
-    """Return the last day, `None` where there is none, and whether the release has ended on a day that is not told."""
+    """Return the end date (or `None`), and whether support has ended on an unspecified date."""
     end, flag = entry.get(shape.end), entry.get(shape.flag) if shape.flag else None
     place = (end or entry).place
     if end is None and flag is None:
@@ -202,9 +201,9 @@ def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[s
 
 
 def joined(lives: Sequence[LifeCycle]) -> list[LifeCycle]:
-    """Return life cycles with those of OpenEoX joined by product.
+    """Merge the OpenEoX life cycles of each product.
 
-    One document is of one release; the day from which all of them count as known is the latest of theirs.
+    Each document describes one release. Together they count as known from the latest of their dates.
     """
     found: dict[str, LifeCycle] = {}
     others = []
@@ -220,6 +219,6 @@ def joined(lives: Sequence[LifeCycle]) -> list[LifeCycle]:
 
 
 def numbered(rows: Sequence[Cell]) -> tuple[Cell, ...]:
-    """Return rows in which a release without a service pack is the one before any, where other rows of it name some."""
+    """Give a row without a service pack the number 0 if other rows of its release have one."""
     with_packs = {row.release for row in rows if row.service_pack is not None}
     return tuple(row._replace(service_pack=0) if row.service_pack is None and row.release in with_packs else row for row in rows)

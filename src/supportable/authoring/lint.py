@@ -1,7 +1,4 @@
-"""The use case of checking packs: examples, tables, dead clauses, contradictions, and what time has left behind.
-
-In: names or folders of packs. Out: a report, whether there is no error, and the deployment files that show flaws.
-"""
+"""`policy lint`: checks the examples, tables and clauses of packs, and finds contradictions and outdated rules."""
 
 from __future__ import annotations
 
@@ -37,7 +34,7 @@ from supportable.policy.upkeep import Upkeep
 
 
 class Lint(NamedTuple):
-    """What a check of packs came to: the report, whether there is no error, and the deployment files that show flaws."""
+    """The result of linting: the report, whether there are no errors, and the deployment files that demonstrate flaws."""
 
     report: str
     clean: bool
@@ -56,14 +53,14 @@ def policy_lint(
     width: int = 80,
     support_on: str = "",
 ) -> Lint:
-    """Check packs: what loading checks, every example, every row of every table, every clause by itself.
+    """Load packs and check every example, table row and clause.
 
-    For packs that ship, and with `notes` for others too, also what time has left behind: releases in support that no table names, on
-    `support_on` or the newest day on which a document was read; documents of which another pack has a newer revision; tables used beyond
-    what they say.
+    Built-in packs, and with `notes` all packs, are also checked for being outdated: releases in support on `support_on` (by default the
+    newest retrieval date) that no table lists, documents of which another pack cites a newer revision, and tables used beyond their
+    scope.
 
-    `deep` compares the documents of each issuer with each other, as they are in force on `as_of`, and looks for a way to the best tier.
-    `ends` looks for supported deployments from which no change leads on before their support ends.
+    `deep` cross-checks each issuer's documents on `as_of`, and checks that the best tier is reachable. `ends` finds supported
+    deployments without an upgrade path.
     """
     folders = named_folders(names, packs)
     found = of_each(folders, load_pack)
@@ -109,7 +106,7 @@ def _checked(pack: Pack, folder: Path) -> Checked:
     flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(with_tested_topics(pack)).flaws]
     flaws += [*_wordless(pack), *_unknown_questions(pack), *missing_examples(pack), *default_flaws(folder.absolute().name, defaults())]
     flaws += [*phrase_flaws(folder.absolute().name), *wording_flaws(pack, ERROR if folder.parent == SHIPPED else NOTE)]
-    # What leads to a tier may be among the sentences that nobody has come to yet.
+    # The clause for a tier may be among the sentences that are not encoded yet.
     flaws = [one._replace(severity=NOTE) if left and one.kind == "no clause leads there" else one for one in flaws]
     return Checked(
         pack=pack.id,
@@ -133,7 +130,7 @@ def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
 
 
 def _wordless(pack: Pack) -> Iterator[Flaw]:
-    """Yield the requirements without a sentence for the person whose cluster fails them."""
+    """Yield the requirements that lack `failed` or `fix`."""
     for one in pack.clauses:
         missing = [f"`{name}`" for name, text in (("failed", one.failed), ("fix", one.fix)) if not text]
         if one.kind == "requirement" and missing:
@@ -149,12 +146,12 @@ def _wordless(pack: Pack) -> Iterator[Flaw]:
 
 
 def _upkeep(folders: Sequence[Path], packs: Sequence[Pack]) -> list[Upkeep]:
-    """Return the upkeep of each pack; raise `PackError` with everything that is wrong in any."""
+    """Return the upkeep of each pack, or raise `PackError` with the problems of all."""
     return of_each(zip(folders, packs, strict=True), lambda one: load_upkeep(*one))
 
 
 def _left_behind(own: Sequence[tuple[Path, Pack, Upkeep]], packs: Sequence[Path | str], day: str) -> dict[str, list[Flaw]]:
-    """Return, by pack, what all packs together show of each: `own`, those that ship, and `packs`."""
+    """Return the outdated parts of each pack, judged against `own`, the built-in packs and `packs` together."""
     names = {folder.resolve().name for folder, _, _ in own}
     folders = [folder for folder in pack_folders(tuple(Path(one) for one in packs)) if folder.resolve().name not in names]
     others = of_each(folders, without_examples)

@@ -1,7 +1,7 @@
-"""A clause -> its mutants: the same clause with one thing wrong, for measuring whether its examples would notice.
+"""Generates mutants of a clause: copies with one small mistake, to test whether its examples detect it.
 
-Mutants change one literal to a neighbour, turn one operator, drop one part of an `all` or `any`, drop one value of a list,
-swap `every` and `some`, change one cell of a matrix row, or drop a row. A mutant that no example tells apart is a gap in the examples.
+A mutant changes a literal to a neighbour, flips an operator, drops a part of `all` or `any`, drops a list value, swaps `every` and
+`some`, changes a matrix cell, or drops a row. An undetected mutant is a gap in the examples.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ from supportable.policy.clauses import Clause, Pack
 
 
 class Mutant(NamedTuple):
-    """A clause with one thing changed, the matrices it is to be judged with, and what was changed."""
+    """A changed clause, the matrices to evaluate it with, and a description of the change."""
 
     clause: Clause
     matrices: tuple[Matrix, ...]
@@ -77,7 +77,7 @@ def _matrices_of(condition: Condition) -> list[str]:
 
 
 def changed_conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
-    """Yield a condition with one thing changed, in every way, each with what was changed."""
+    """Yield every single-change variant of a condition, with a description of the change."""
     match condition:
         case Is(field, values):
             yield Not(condition), f"{field} negated"
@@ -145,7 +145,7 @@ def _of_matrix(matrix: Matrix) -> Iterator[tuple[Matrix, str]]:
 
 
 def _hides(other: Row, changed: Row, row: Row) -> bool:
-    """Whether another row says the same while a row that takes its place is known too early: no example could notice."""
+    """Whether publishing a row too early is undetectable, because the row that it replaces says the same."""
     until = row.dates.until or NO_DAY
     earlier = (changed.dates.published or "") < (row.dates.published or "")
     same = (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
@@ -153,14 +153,14 @@ def _hides(other: Row, changed: Row, row: Row) -> bool:
 
 
 def _outlived(other: Row, changed: Row, row: Row) -> bool:
-    """Whether a row without an end is withdrawn too late, and the row that takes its place decides anyway: no example could notice."""
+    """Whether withdrawing an open-ended row too late is undetectable, because its replacement decides anyway."""
     later = (changed.dates.withdrawn or "") > (row.dates.withdrawn or "")
     same = (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
     return later and same and row.dates.until is None and other.dates.published == row.dates.withdrawn
 
 
 def _rules_out_anyway(other: Row, changed: Row, row: Row) -> bool:
-    """Whether another row rules out all that a row lists from the day on that a later end would add: no example could notice."""
+    """Whether extending a row is undetectable, because another row rules out the added period anyway."""
     longer = (changed.dates.until or "") > (row.dates.until or NO_DAY)
     wider = all(theirs is None or theirs == ours for theirs, ours in zip(other.cells, row.cells, strict=True))
     return longer and not other.listed and wider and (other.dates.since or "") <= (changed.dates.until or "")

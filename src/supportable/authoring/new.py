@@ -1,7 +1,6 @@
-"""The use cases of an author of packs: start one from a document, and compare two.
+"""`policy new` and `policy diff`: start a pack from a document, and compare two packs.
 
-In: files and names of packs. Out: texts. What one would get wrong: nothing that is there is ever overwritten, and a pack that is started
-is loaded before its folder is, so that what was written is a pack.
+Nothing is ever overwritten. A new pack is parsed before it is written, so that it is known to load.
 """
 
 from __future__ import annotations
@@ -44,7 +43,7 @@ def new_pack(source: Path, folder: Path, about: About, words: int) -> str:
 
 
 class Diff(NamedTuple):
-    """Two packs compared: the report, the deployment files that show what is judged otherwise, and whether the answer is certain."""
+    """A pack comparison: the report, the deployment files whose verdict changes, and whether the search was exhaustive."""
 
     report: str
     witnesses: Mapping[str, str]

@@ -1,9 +1,8 @@
-"""OpenEoX Core 1.0 <-> the rows of a life cycle: one document a release.
+"""Reads and writes life cycles as OpenEoX Core 1.0, one document per release.
 
-In: the tree of a document and the name of its file, or a row. Out: a row, or the text of a document. A document names no product; so its
-file does (`rhel@7.json`). `end_of_life` is the last day of support "in any way", `end_of_security_support` that of a commitment to
-security fixes; a stage that is not announced is `tba`. Source: the schema eox-core.json of the OASIS OpenEoX committee, Core 1.0, at commit
-2ac4c072b1d7 of oasis-tcs/openeox, with its taxonomy and its mandatory tests.
+A document does not name its product, so the file name does (`rhel@7.json`). `end_of_life` is the last day of support "in any way", and
+`end_of_security_support` that of a commitment to security fixes. An unannounced date is `tba`. Source: the schema eox-core.json of the
+OASIS OpenEoX committee, Core 1.0, at commit 2ac4c072b1d7 of oasis-tcs/openeox, with its taxonomy and its mandatory tests.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ def is_openeox(tree: Node) -> bool:
 
 
 def file_name(product: str, row: Cell) -> str:
-    """Return the name of the file that says which product and release a document is of."""
+    """Return the file name that identifies a document's product and release."""
     return f"{product}@{_cycle(product, row)}.json"
 
 
@@ -55,7 +54,7 @@ def document_of(row: Cell, updated: str) -> str:
 
 
 def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | None:
-    """Return the life cycle with the one release that a document is of; `stem` is the name of its file without the ending."""
+    """Parse a document into a life cycle with one release. `stem` is the file name without its extension."""
     assert isinstance(tree, Table)
     known_keys(tree, _KEYS, problems)
     schema = needed(tree, "$schema", problems)
@@ -73,8 +72,8 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
         return None
     if not _in_order(tree, problems):
         return None
-    # Where no end of the security fixes is announced, none is known before the end of all support.
-    # In two time zones the days of two moments may stand the other way round.
+    # If no end of security fixes is announced, use the end of life. Take the minimum, because time zones can reverse the order of two
+    # dates.
     first = life if security == NO_DAY else min(life, security)
     until = None if first == NO_DAY else first
     named, why = named_release(product, cycle, cycle)
@@ -96,7 +95,7 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
 
 
 def _in_order(tree: Table, problems: Problems) -> bool:
-    """Whether the end of life is the latest moment of a document, and general availability the earliest; what is not is a problem."""
+    """Check that the end of life is a document's latest timestamp, and general availability its earliest."""
     moments = {key: moment for key in _KEYS if (moment := _moment_of(tree.get(key))) is not None and key != "last_updated"}
     pairs = [(key, "end_of_life") for key in moments] + [("general_availability", key) for key in moments if key != "end_of_life"]
     wrong = [(first, last) for first, last in pairs if first in moments and last in moments and moments[first] > moments[last]]
@@ -106,7 +105,7 @@ def _in_order(tree: Table, problems: Problems) -> bool:
 
 
 def _moment_of(node: Node | None) -> datetime | None:
-    """Return the moment that a text names, so that moments of two time zones can be compared."""
+    """Parse a timestamp, so that different time zones can be compared."""
     found = _MOMENT.fullmatch(node.text) if isinstance(node, Scalar) else None
     if found is None or not is_day(found[1]):
         return None
@@ -115,7 +114,7 @@ def _moment_of(node: Node | None) -> datetime | None:
 
 
 def _day(tree: Table, key: str, problems: Problems) -> str | None:
-    """Return the day that a moment is on, as written in its own time zone; `NO_DAY` for `tba`."""
+    """Return a timestamp's date in its own time zone, or `NO_DAY` for `tba`."""
     node = needed(tree, key, problems)
     if node is None:
         return None
@@ -133,18 +132,18 @@ def _moment(day: str | None) -> str:
 
 
 def rows_of(pack: Pack) -> dict[str, tuple[Cell, ...]]:
-    """Return the rows of each life cycle that was imported into a pack, by the name of its product; other tables are not looked at."""
+    """Return the rows of each imported life cycle in a pack, by product. Other tables are ignored."""
     tables = {matrix.id: matrix.rows for matrix in pack.matrices}
     found: dict[str, tuple[Cell, ...]] = {}
     for product in PRODUCTS:
         for start in (f"endoflife-{product}", f"openeox-{product}"):
             later = tables.get(f"{start}.additions", ()) + tables.get(f"{start}.security-support-ended", ())
             ends = {row.id: row.dates.until or NO_DAY for row in later}
-            # A row that rules out a whole release is our conclusion from the others.
+            # A row that rules out a whole release is derived from the others.
             listed = [row for row in tables.get(f"{start}.releases", ()) if row.listed]
             caps = {clause.caps for clause in pack.clauses if clause.id == f"{start}.within-life-cycle"}
             if not later and "security-support-ended" in caps:
-                # The table of last days is not there where none of them is announced.
+                # The table of final end dates is absent if none is announced.
                 ends = {row.id: NO_DAY for row in listed}
             rows = [cell for row in listed if (cell := _cell(row, ends)) and _is_found_again(product, cell)]
             if rows:
@@ -167,7 +166,7 @@ def _cell(row: Row, ends: Mapping[str, str]) -> Cell:
 
 
 def _is_found_again(product: str, row: Cell) -> bool:
-    """Whether the name of a document leads back to the row; what somebody called otherwise was not imported."""
+    """Whether a document's file name maps back to the row. If not, the row was not imported."""
     cycle = _cycle(product, row)
     named, _ = named_release(PRODUCTS[product], cycle, cycle)
     return named is not None and named[0] == row.release and named[1] in (row.service_pack, None)

@@ -1,7 +1,6 @@
-"""A pack -> plain values for programs and pages: its documents, its clauses in words, and its tables as tables.
+"""Converts a pack to plain values for JSON and HTML: its documents, clauses and tables.
 
-In: a pack. Out: what JSON can hold, with names that people use in the cells of tables. What one would get wrong: an empty cell says
-nothing, which is not "none".
+Table cells use display names. An empty cell matches any value; it does not mean `none`.
 """
 
 from __future__ import annotations

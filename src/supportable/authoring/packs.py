@@ -1,7 +1,6 @@
-"""The use cases of policies themselves: list, show, mutate and cover packs, find their gaps, print the schemas.
+"""The commands that list, show, explain and mutate packs, report coverage and gaps, and print schemas.
 
-In: names or folders of packs. Out: texts, and whether all is well. What one would get wrong: a pack named by its folder need not be
-among those that ship; it is loaded beside them, and takes the place of one of the same name.
+A pack given by its folder is loaded alongside the built-in ones, and replaces one with the same name.
 """
 
 from __future__ import annotations
@@ -40,7 +39,7 @@ def policy_show(names: Sequence[str], packs: Sequence[Path | str], width: int, f
 
 
 def without_examples(folder: Path) -> Pack:
-    """Return a pack without its examples, which are most of its text; one that ships is prebuilt."""
+    """Return a pack without its examples, which are most of its text. Built-in packs come from the prebuilt cache."""
     return Cache(None).whole(folder)
 
 
@@ -62,7 +61,7 @@ def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]
 
 
 def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
-    """Judge every example of every clause by the reference evaluator; with `mutate`, also every mutant of a requirement or topic rule."""
+    """Evaluate every example with the reference evaluator; with `mutate`, also against every mutant."""
     from supportable.authoring.mutants import mutants
     from supportable.authoring.topic_examples import run_topic_examples
 
@@ -76,7 +75,7 @@ def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
 
 
 def policy_mutate(names: Sequence[str], packs: Sequence[Path | str]) -> tuple[str, bool]:
-    """Change every requirement in every small way and count the changes that its examples notice."""
+    """Mutate every requirement and report the mutants that its examples do not detect."""
     lines: list[str] = []
     whole = True
     for pack in named_packs(names, packs):
@@ -117,7 +116,7 @@ class Gaps(NamedTuple):
 
 
 def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: str, form: str, width: int) -> Gaps:
-    """Return where the texts of all parties leave nobody to answer, as text or JSON, with a witness each."""
+    """Return the support gaps as text or JSON, each with a witness."""
     from supportable.authoring import gaps_report
     from supportable.authoring.gaps import find_gaps, silent_makers
 
@@ -133,7 +132,7 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
 
 
 def not_found_of_makers(packs: Iterable[Pack]) -> list[str]:
-    """Return what was looked for about a cluster software as a whole, and not found."""
+    """Return the documents about a cluster software that were searched for and not found."""
     return [one.text for pack in packs for one in pack.looked_for if [field for field, _ in one.about] == ["cluster.service"]]
 
 
@@ -151,11 +150,11 @@ def policy_schema(name: str) -> str:
 
 
 def explain(words: Sequence[str], question: Question, width: int) -> str:
-    """Return the clause of this id, and how it stands on the two dates of the question; or the clauses that speak of these words."""
+    """Explain the clause with this id on the question's dates, or list the clauses that match these keywords."""
     from supportable.authoring import clause_search, packs_report
 
     clause_id = " ".join(words)
-    # Words are looked for in what is in force; only a clause that is shown whole needs its examples, which take long to read.
+    # Keywords are searched in the compiled packs. Only a full explanation needs the examples, which are slow to load.
     found = clause_search.clauses_about([one.pack for one in compiled_packs(question)], words) if "." not in clause_id else []
     if found:
         return clause_search.render(found, width)

@@ -1,4 +1,4 @@
-"""Packs, clauses and their coverage -> text: what a policy says, where it stands, what it reads, and what it leaves out."""
+"""Renders packs, single clauses and sentence coverage as text."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from supportable.verdict.words import CONFIDENCE_WORDS, cited
 
 
 def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | None = None) -> str:
-    """Return one clause: what it says, where it stands, when it applies, what it requires, what it reads, its examples."""
+    """Describe one clause: its text, source, scope, requirement, fields and examples."""
     document = pack.document(clause.citation.document)
     quote, place = cited(clause, pack)
     lines = [f"{clause.id} ({clause.kind})", *filled(clause.says, width, 2, 2)]
@@ -77,7 +77,7 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
 
 
 def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
-    """Return what a clause about a topic rules and is part of, or the clauses about topics that are part of this one."""
+    """Describe a topic rule and its parent clause, or list the topic rules of a clause."""
     if clause.part_of:
         ruling = f"{clause.failed} Fix: {clause.fix}" if clause.caps else f"allowed{clause.provided and f', provided {clause.provided}'}"
         return ["", "About a topic", *filled(ruling, width, 2, 2), *filled(f"part of {clause.part_of}", width, 2, 2)]

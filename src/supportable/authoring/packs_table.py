@@ -1,7 +1,7 @@
-"""Packs -> how typical systems come out, and one table a pack: each document with its clauses, how well it was read, what is missing.
+"""Generates `docs/packs.md`: the scope by product, the results for typical systems, and the documents of each pack.
 
-In: packs, and the outcomes of the systems. Out: the text of `docs/packs.md`. What one would get wrong: sentences are counted where clauses,
-rows or `no_rule` name them by hash; a document without such hashes was encoded from what is known of it, and its confidence says how much.
+Sentences are counted only where clauses, rows or `no_rule` refer to them by hash. For other documents, the confidence shows how much was
+read.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ _COLUMNS = ("Document", "Revision", "Published", "Clauses", "Sentences", "Read",
 
 
 def render(packs: Sequence[Pack], scopes: Sequence[Scope], systems: Sequence[Outcome], day: str) -> str:
-    """Return the tables as Markdown; `day` is the one for which systems are judged that name none."""
+    """Return the page as Markdown. `day` is the date for systems without their own."""
     held = {document.id for pack in packs for document in pack.documents}
     documents = sum(len(pack.documents) for pack in packs)
     clauses = sum(len(pack.clauses) for pack in packs)
@@ -88,5 +88,5 @@ def _row(cells: Iterator[str] | Sequence[str]) -> str:
 
 
 def _plain(text: str) -> str:
-    """Return a text that is no markup of a table."""
+    """Escape a text for a Markdown table cell."""
     return " ".join(text.split()).replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;")

@@ -14,7 +14,7 @@ from supportable.policy.phrases import COUNTS, Phrase
 
 
 def phrase_flaws(folder: str) -> Iterator[Flaw]:
-    """Yield each example that is read otherwise than the phrase in this pack folder says."""
+    """Yield a flaw for each example question that is not parsed as its phrase in this pack folder specifies."""
     for phrase in (phrase for phrase in _every_phrase() if phrase.place.file.startswith(f"{folder}/")):
         for question, wanted in (*((text, True) for text in phrase.matches), *((text, False) for text in phrase.does_not_match)):
             if _counts_in(phrase, question) != wanted:

@@ -1,7 +1,6 @@
-"""Facts that name a system -> whether anybody could build it, supported or not.
+"""Checks whether a combination of product, cluster service, operating system and topology can exist, supported or not.
 
-In: product, cluster service, operating system, release and topology, as far as they are known. Out: yes or no. The vocabularies' table
-`impossible` only keeps absurd examples out of searches; no verdict rests on it, and what it does not name goes with everything.
+The table `impossible` only keeps absurd examples out of searches. No verdict depends on it, and anything that it omits is possible.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ OF_A_SYSTEM = ("workload.product", "cluster.service", "nodes.os.release", "workl
 
 
 def is_possible(known: Known) -> bool:
-    """Return whether the parts of a system go together.
+    """Return whether the parts of a system can be combined.
 
     >>> is_possible({"workload.product": "exchange-server", "cluster.service": "pacemaker"})
     False

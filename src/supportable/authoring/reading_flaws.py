@@ -1,7 +1,6 @@
-"""Packs -> what was read too early or too widely: documents of which another pack cites a newer revision, tables used beyond what they say.
+"""Finds superseded documents, outdated pack revisions, and tables that are used beyond their scope.
 
-In: all packs, as `select` leaves them for a day. Out: flaws; `severity` is by pack. What one would get wrong: "A works on B", said of all
-releases of A together, is no word on the release that comes next.
+A statement such as "A works on B", made about all releases of A together, does not cover the next release. `severity` is by pack.
 """
 
 from __future__ import annotations
@@ -48,7 +47,7 @@ def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity:
 
 
 def _text_of(document: Document, upkeep: Upkeep) -> str:
-    """Return what names the text of a document wherever it is cited: the file it is made from, else its address."""
+    """Return a key that identifies a document across packs: its source file, or else its address."""
     kept = kept_where(document, upkeep)
     if kept is not None:
         return f"{kept.repository}/{kept.path}".casefold()
@@ -56,12 +55,12 @@ def _text_of(document: Document, upkeep: Upkeep) -> str:
 
 
 def read_revision(document: Document) -> str:
-    """Return the newest day that the revision names, else the day of publication; nothing where neither is a whole day."""
+    """Return the newest full date in a document's revision or publication date, or an empty string."""
     return max(_DAY.findall(f"{document.revision} {document.published or ''}"), default="")
 
 
 def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
-    """Yield, with its pack, a flaw for each pack that read a document after the day that it has for its revision."""
+    """Yield, with its pack, a flaw for each pack with a document retrieved after the pack's revision date."""
     for pack in packs:
         read = max((one.retrieved for one in pack.documents), default="")
         if _DAY.fullmatch(pack.revision) and pack.revision < read:
@@ -89,7 +88,7 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
 
 
 def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
-    """Yield, with its pack, a flaw for each table of systems for a product without its releases, where nothing else tells them apart."""
+    """Yield, with its pack, a flaw for each operating system table that ignores a product's releases, if no other clause covers them."""
     for question in required_questions():
         if question.id == "product-on-system":
             yield from _without_releases(question, packs, severity)
@@ -143,12 +142,12 @@ def _tables(clause: Clause, pack: Pack) -> list[Matrix]:
 
 
 def _telling(clause: Clause, pack: Pack) -> list[Value]:
-    """Return the products whose releases a clause tells apart by a table."""
+    """Return the products whose releases a clause distinguishes in a table."""
     return _products(clause) if any(_RELEASE in one.columns for one in _tables(clause, pack)) else []
 
 
 def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
-    """Yield the rows without a release that say yes to the newest one of the product."""
+    """Yield the rows without a release that allow the product's newest release."""
     for table in _tables(clause, pack):
         if _RELEASE not in table.columns:
             continue

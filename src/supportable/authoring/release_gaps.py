@@ -1,8 +1,7 @@
-"""Packs of a day -> releases in support of which documents say nothing, though they speak of others of the same product.
+"""Finds releases in support that the documents omit although they cover other releases of the product.
 
-In: packs as `select` leaves them for a day. Out: flaws. A policy that lists releases goes silent on the next one, and the answer is then
-"not covered" until somebody reads the new revision. A subject is what clauses of one issuer require of a product, by their fields, in all
-documents. What one would get wrong: a table that is closed ("what is not listed is not supported") speaks of every release.
+A policy that lists releases is silent on the next one, so the answer is "not covered" until the pack is updated. Clauses are grouped
+into subjects by issuer, product and required fields. A closed table ("what is not listed is not supported") covers every release.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ _EXACTLY = frozenset(
     for name in FIELDS
     if name.startswith("nodes.os.") or name in ("workload.release", "workload.service_pack", "workload.cumulative_update")
 )
-"""What tells a system or a release more exactly, and is no question of its own."""
+"""Fields that only refine an operating system or release, and are not a separate subject."""
 
 
 _SAYS = {
@@ -40,7 +39,7 @@ _SAYS = {
 
 
 class Subject(NamedTuple):
-    """Requirements of one issuer that ask the same of a product."""
+    """The requirements of one issuer that test the same fields for a product."""
 
     issuer: str
     products: frozenset[object]
@@ -64,7 +63,7 @@ def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity:
     """Yield a flaw for each subject whose tables name releases of a product and leave out one in support; `severity` is by pack."""
     for field in RELEASES:
         supported = _supported(field, packs)
-        # A table of systems alone, and one of systems by release of the product, are about the same.
+        # A table of systems and a table of systems by product release have the same subject.
         for subject in _subjects(packs, apart=_EXACTLY):
             if not any(_tables(clause, pack, field) for clause, pack in subject.clauses):
                 continue
@@ -85,7 +84,7 @@ def _flaw(severity: str, kind: str, clause: Clause, field: str, releases: Sequen
 
 
 def _subjects(packs: Sequence[Pack], apart: frozenset[str] = frozenset()) -> list[Subject]:
-    """Return what clauses require, together where they ask the same fields, `apart` from some."""
+    """Group requirements by issuer, product and required fields, ignoring the fields in `apart`."""
     found: dict[tuple[str, frozenset[object], frozenset[str]], list[tuple[Clause, Pack]]] = {}
     for pack in packs:
         for clause in pack.clauses if not is_life_cycle(pack) else ():
@@ -103,13 +102,13 @@ def _fields_of_scope(clause: Clause, pack: Pack) -> list[str]:
 
 
 def _tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
-    """Return the tables with a column for a field that a clause asks in what it requires."""
+    """Return the tables in a clause's `requires` that have a column for a field."""
     asked = matrices_read(clause._replace(applies=Always(TRUE)))
     return [one for one in pack.matrices if one.id in asked and field in one.columns]
 
 
 def _names(table: Matrix, field: str, made: Deployment) -> bool:
-    """Whether a table says anything of the release of a deployment."""
+    """Whether a table covers a deployment's release."""
     cells = [row.cells[table.columns.index(field)] for row in table.rows]
     items = (None, *made.listing("nodes").items)
     return table.unlisted is not UNKNOWN or any(
@@ -118,7 +117,7 @@ def _names(table: Matrix, field: str, made: Deployment) -> bool:
 
 
 def _missing(field: str, supported: Mapping[str, Deployment], said: set[str], sought: Sequence[LookedFor]) -> list[str]:
-    """Return the releases that are left out, of the families of which something is said, but for those that somebody has looked for."""
+    """Return the omitted releases of covered families, except those with a recorded search."""
     families = {_family(field, release) for release in said}
     return [
         release

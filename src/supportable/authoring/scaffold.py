@@ -1,7 +1,6 @@
-"""The text of a document -> the files of a pack to start from, with its sentences laid out and nothing encoded; and what is left to do.
+"""Generates a new, empty pack from the text of a document, and lists the author's remaining tasks.
 
-In: the text, and what is known about the document. Out: files by name, and lists of what is left. What one would get wrong: a pack that was
-just started loads and says nothing; its list of sentences is a work list beside the pack, not a part of what it means.
+A new pack loads but has no clauses. Its list of sentences is only a work list and does not affect the pack's meaning.
 """
 
 from __future__ import annotations
@@ -14,16 +13,16 @@ from supportable.authoring.sentences import sentences
 from supportable.policy.clauses import Pack
 
 TO_DO = "TO DO"
-"""What stands for a text that somebody still has to write."""
+"""The marker for a text that the author must still write."""
 
 WORDS_MAX = 12
-"""So many words of a sentence a pack quotes at most; a work list shows no more by default."""
+"""The most words that a pack quotes from a sentence, and the default for a work list."""
 
 _HASH = re.compile(r"[0-9a-f]{16}(?:-[0-9]+)?")
 
 
 class About(NamedTuple):
-    """What is known about the document and its pack; a text that is empty becomes something to do."""
+    """The metadata of a document and its pack. Empty texts become TO DO markers."""
 
     pack: str
     document: str
@@ -44,7 +43,7 @@ class Listed(NamedTuple):
 
 
 def first_files(about: About, text: str, words: int = WORDS_MAX) -> dict[str, str]:
-    """Return the files of a new pack; empty where the text has no sentence. `words` of each sentence are shown at most."""
+    """Return the files of a new pack, or none if the text has no sentence. At most `words` words of each sentence are shown."""
     found = sentences(text)
     if not found:
         return {}
@@ -63,7 +62,7 @@ def _start(text: str, words: int) -> str:
 
 
 def _head(about: About) -> str:
-    """Write `pack.yaml`; what nobody gave is marked."""
+    """Return the text of `pack.yaml`, with markers for missing values."""
 
     def given(text: str, what: str) -> str:
         return _quoted(text or f"{TO_DO}: {what}")
@@ -97,7 +96,7 @@ _WORDS = ("none", "null", "true", "false", "yes", "no", "on", "off", "y", "n")
 
 
 def _quoted(text: str) -> str:
-    """Return a text as a YAML scalar that means this text whatever is in it."""
+    """Format any string as a YAML scalar."""
     if _PLAIN.fullmatch(text) and text not in _WORDS:
         return text
     printable = "".join(one if one.isprintable() else " " for one in text)
@@ -142,7 +141,7 @@ clauses: []
 
 
 def parse_work_list(text: str) -> list[Listed]:
-    """Return the sentences of a work list; lines that begin with something else than a hash are left out."""
+    """Return the sentences of a work list, skipping lines that do not start with a hash."""
     found = []
     for number, line in enumerate(text.splitlines(), 1):
         head, _, words = line.strip().partition(" ")
@@ -152,7 +151,7 @@ def parse_work_list(text: str) -> list[Listed]:
 
 
 class Left(NamedTuple):
-    """What is left of one document: the sentences that nothing covers, and how many there are."""
+    """The uncovered sentences of one document, and its total number of sentences."""
 
     document: str
     sentences: tuple[Listed, ...]
@@ -169,7 +168,7 @@ def left_over(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> Iterator[Lef
 
 
 def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
-    """Return what is still to do for a pack, a sentence each: texts that are marked, and sentences that nothing covers."""
+    """Return a pack's remaining tasks: TO DO markers and uncovered sentences."""
     found = []
     texts = [("issuer", pack.issuer), ("subject", pack.subject)]
     texts += [(f"{name} of tier `{tier.id}`", text) for tier in pack.tiers for name, text in (("label", tier.label), ("why", tier.why))]

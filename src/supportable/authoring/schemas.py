@@ -1,7 +1,7 @@
-"""The JSON Schemas of what people and programs exchange with `supportable`: verdicts, deployment files, the files of a pack.
+"""The JSON Schemas (2020-12) of deployment files, pack files and the output formats.
 
-In: a name. Out: a schema (2020-12) as JSON text. That of deployment files and packs is made from `FIELDS`, so a new field is in
-it at once. Editors read YAML before they ask the schema: `2003` is a number there and a word here, so both are accepted.
+Those of deployment files and packs are generated from `FIELDS`, so they include every new field. Editors parse YAML before validating
+it, so `2003` is a number there but a string here; both are accepted.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ _WRITTEN = {
 
 
 def schema(name: str) -> str:
-    """Return the schema `deployment` or `pack`, or one of those that are written down beside what they describe."""
+    """Return the generated schema `deployment` or `pack`, or one of the schema files."""
     if name in _WRITTEN:
         return (Path(__file__).parents[1] / _WRITTEN[name]).read_text(encoding="utf-8")
     made = {"deployment": deployment_schema, "pack": pack_schema}[name]()
@@ -57,7 +57,7 @@ def pack_schema() -> Schema:
         "title": "A file of a `supportable` pack",
         "description": "Identified by its first key: `pack:` in pack.yaml, `document:` in clauses/*.yaml, `matrix:` in matrices/*.yaml.",
         "type": "object",
-        # One branch an editor can choose by the first key, so that it shows the errors of that branch only.
+        # An editor picks the branch by the first key, so that it shows only that branch's errors.
         "if": {"required": ["pack"]},
         "then": {"$ref": "#/$defs/head"},
         "else": {"if": {"required": ["matrix"]}, "then": {"$ref": "#/$defs/matrix"}, "else": rest},
@@ -233,7 +233,7 @@ def _clause() -> Schema:
 
 
 def _example() -> Schema:
-    """Return the schema of an example: a deployment, and the dates it is judged for and by."""
+    """Return the schema of an example: a deployment with its `as_of` and `known` dates."""
     deployment = facts_schema()
     return {**deployment, "properties": {**deployment["properties"], "as_of": _DAY, "known": _DAY}}
 

@@ -1,7 +1,7 @@
-"""A document's text -> its sentences, each with a hash that survives typography, so that a pack can say which it encodes.
+"""Splits a document into sentences with hashes, so that a pack can record which ones it encodes.
 
-A line break ends a sentence, as does a full stop before a capital. The hash is over the letters and digits only: copies
-of one document differ in quotation marks, spaces and broken characters.
+A sentence ends at a line break, or at a full stop before a capital. The hash covers only letters and digits, because copies of a
+document differ in quotation marks, spaces and broken characters.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ def sentences(text: str) -> list[Sentence]:
             if _WORD.search(part.casefold()):
                 name = sentence_hash(part)
                 times[name] = times.get(name, 0) + 1
-                # A table repeats its cells: the second occurrence is another sentence than the first.
+                # Tables repeat cells, so each occurrence gets its own name.
                 found.append(Sentence(number, part.strip(), name if times[name] == 1 else f"{name}-{times[name]}"))
     return found
 

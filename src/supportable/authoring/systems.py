@@ -1,7 +1,6 @@
-"""Typical systems and packs -> how each system comes out, as a person would be answered.
+"""Evaluates the typical systems, as a user's question would be answered.
 
-In: systems with the facts that somebody names first, and packs. Out: one `Outcome` a system. What one would get wrong: a system without
-an answer is no fault of the packs where it is known that no document says more; it is one where nobody has looked.
+An uncovered system is a fault of the packs only if no search for a document is recorded.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ DECIDED = (SUPPORTED, LIMITED, NOT_SUPPORTED)
 
 
 class System(NamedTuple):
-    """A typical cluster: its name, the day it is asked about (empty for today's), and what is known of it."""
+    """A typical cluster: its name, its date (empty: today), and its facts."""
 
     name: str
     day: str
@@ -34,7 +33,7 @@ class System(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """How a system came out: the answer, and the day it is for."""
+    """The answer for a system, and its date."""
 
     system: str
     day: str
@@ -47,17 +46,17 @@ class Outcome(NamedTuple):
 
     @property
     def accounted_for(self) -> bool:
-        """Whether nothing is left to do: it is decided, or what would decide it was looked for."""
+        """Whether the system is decided, or a search for the missing document is recorded."""
         return self.decided or bool(self.answer.looked_for)
 
     @property
     def unexplained(self) -> bool:
-        """Whether no document covers it and nobody has looked for one; to wait for a fact is no fault of the packs."""
+        """Whether no document covers it and no search is recorded. A missing fact is not a fault of the packs."""
         return self.answer.status == NOT_COVERED and not self.answer.looked_for
 
     @property
     def because(self) -> str:
-        """The answer in a sentence; where it is open, the question that it waits for, and where nothing covers it, all that is missing."""
+        """The headline, the first open question, or everything that is not covered."""
         if self.answer.status == NOT_COVERED:
             return " ".join(self.answer.not_covered)
         if self.decided or not self.answer.questions:
@@ -66,7 +65,7 @@ class Outcome(NamedTuple):
 
 
 def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
-    """Return the systems that a file lists; what is wrong with them goes into `problems`."""
+    """Parse the systems of a file, adding any errors to `problems`."""
     written = tree.get("systems") if isinstance(tree, Table) else None
     if not isinstance(written, Items):
         problems.say("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
@@ -94,7 +93,7 @@ def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
 
 
 def outcomes(systems: Iterable[System], packs_on: Callable[[str], list[Compiled]], today: str) -> list[Outcome]:
-    """Return how each system comes out, by the packs of its day as they are known `today`."""
+    """Evaluate each system with the packs of its date, as known `today`."""
     compiled = cache(packs_on)
     found = []
     for system in systems:

@@ -1,7 +1,4 @@
-"""How typical systems came out -> text, JSON (schema `supportable/systems/1`), or the table of `docs/packs.md`.
-
-In: outcomes. Out: text; the numbers say how many are decided, and how many of the others somebody has looked into.
-"""
+"""Renders the results for typical systems as text, JSON (schema `supportable/systems/1`) or the table in `docs/packs.md`."""
 
 from __future__ import annotations
 
@@ -25,7 +22,7 @@ _LABEL = max(map(len, _WORDS.values())) + 2
 
 
 def summary(found: Sequence[Outcome]) -> str:
-    """Return how many systems are decided, and how the others stand."""
+    """Summarise how many systems are decided, not covered, or missing information."""
     decided = sum(one.decided for one in found)
     waiting = sum(one.answer.status == OPEN for one in found)
     missing = sum(one.unexplained for one in found)
@@ -62,7 +59,7 @@ def render_json(found: Sequence[Outcome]) -> str:
 
 
 def table(found: Sequence[Outcome]) -> Iterator[str]:
-    """Yield the lines of a table in Markdown: of a yes no more, else what is the matter, looked for or asked."""
+    """Yield a Markdown table with each system's status and, unless it is supported, the reason."""
     yield from ("| System | Answer | Because |", "| --- | --- | --- |")
     for one in found:
         cells = (one.system, _WORDS[one.answer.status], _reason(one))

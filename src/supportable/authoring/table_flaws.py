@@ -1,8 +1,7 @@
-"""A published table -> rows that contradict, overlap or repeat each other, and ranges with a hole between two rows.
+"""Finds table rows that contradict, overlap or repeat each other, and gaps in ranges.
 
-In: a matrix, and the place to name. Out: flaws. A row is a box over the values that its columns can tell apart (one value a class), so
-"covers", "overlaps" and "wholly covered by the others together" are exact. What one would get wrong: a narrower row that
-rules out is an exception to what a wider one lists, and no flaw.
+A row is a box over the value classes of its columns, so coverage and overlap are computed exactly. A narrower row that rules something
+out is an exception to a wider one, not a flaw.
 """
 
 from __future__ import annotations
@@ -22,14 +21,14 @@ from supportable.facts.truth import TRUE
 from supportable.verdict.deciding import domains
 
 BOXES_MAX = 20_000
-"""How many pieces of a row are cut out when looking for what other rows leave of it."""
+"""The most pieces that a row is cut into when subtracting other rows."""
 
 Box = tuple[int, ...]
 """For each column the values that a row admits, as the bits of a number."""
 
 
 class Grid:
-    """The values that each column of a table can tell apart, and its rows as boxes over them."""
+    """The value classes of each column of a table, and its rows as boxes over them."""
 
     def __init__(self, matrix: Matrix) -> None:
         domain = domains([(clause_of(InMatrix(matrix.id)), (matrix,))], Deployment("table"))
@@ -63,7 +62,7 @@ def _within(one: Box, other: Box) -> bool:
 
 
 def left_of(box: Box, others: Sequence[Box]) -> Box | None:
-    """Return a part of a box that none of the others has, `None` where they cover it.
+    """Return a part of a box that none of the others covers, or `None`.
 
     >>> left_of((0b111,), [(0b001,), (0b100,)]), left_of((0b11,), [(0b01,), (0b10,)])
     ((2,), None)
@@ -77,7 +76,7 @@ def left_of(box: Box, others: Sequence[Box]) -> Box | None:
 
 
 def _cut(piece: Box, other: Box) -> Iterator[Box]:
-    """Yield what is left of a piece without another box, in parts that do not overlap."""
+    """Subtract a box from a piece, yielding disjoint parts."""
     if not all(_both(piece, other)):
         yield piece
         return
@@ -89,7 +88,7 @@ def _cut(piece: Box, other: Box) -> Iterator[Box]:
 
 
 def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
-    """Return the flaws of a table, each once, over all the days on which it is another table."""
+    """Return the distinct flaws of a table over all its dates."""
     found: dict[tuple[str, ...], Flaw] = {}
     standing: dict[str, list[bool]] = {}
     for table in _tables(matrix):
@@ -120,11 +119,11 @@ def _ends_sooner(row: Row, other: Row, matrix: Matrix) -> bool:
 
 
 def _tables(matrix: Matrix) -> Iterator[Matrix]:
-    """Yield the table as it stands on each of its days; as it is, where it has no dates."""
+    """Yield each dated version of a table, or the table itself if it has no dates."""
     if not matrix.dated:
         yield matrix
         return
-    # On the days after all ends nothing is listed; what a reader can get wrong is seen while rows are in force.
+    # Mistakes only show while rows are in force, so expired rows are dropped.
     starts = sorted(
         {row.dates.since or "0001-01-01" for row in matrix.rows} | {day_after(row.dates.until) for row in matrix.rows if row.dates.until}
     )
@@ -162,7 +161,7 @@ def _of_pairs(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
 
 
 def _holes(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
-    """Yield the ranges of one column that leave values out between two rows that are alike in all other columns."""
+    """Yield the gaps in one column between two rows that are equal in all other columns."""
     table = grid.matrix
     rows = [row for row in table.rows if row.listed]
     for number, column in enumerate(table.columns):

@@ -43,7 +43,7 @@ def run_topic_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
 
 
 def _mutate(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: Pack, run: ExampleRun) -> None:
-    """Count mutants, but not those that no deployment is found to tell from the clause: no example could notice them."""
+    """Count mutants, skipping those for which no distinguishing deployment is found: no example could detect them."""
     examples = Noticing(ready)
     for mutant in mutants:
         noticed = examples.notices(mutant.clause, pack.matrices)
@@ -79,7 +79,7 @@ def over(base: Example, example: Example) -> Example:
 
 
 def _merged(base: Node | None, own: Node, key: str = "") -> Node:
-    """Merge mappings key by key, and listings item by item; the last item of `base` stands for all further ones."""
+    """Merge mappings key by key, and listings item by item. The last item of `base` is reused for any further ones."""
     if isinstance(base, Table) and isinstance(own, Table):
         kept = [pair for pair in base.pairs if own.get(pair[0].text) is None]
         return own._replace(pairs=[*kept, *((name, _merged(base.get(name.text), node, name.text)) for name, node in own.pairs)])

@@ -1,6 +1,6 @@
-"""The mutants of topic rules and of their scopes, and the search for a deployment that tells one from the original.
+"""Generates mutants of topic rules and their scopes, and searches for deployments that distinguish them from the original.
 
-A rule's mutants change only its own conditions. The scope that rules share is mutated once.
+A rule's mutants change only its own conditions. A shared scope is mutated once.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ def scope_mutants(scope: Clause) -> Iterator[TopicMutant]:
 def telling_apart(
     clause: Clause, mutant: TopicMutant, matrices: tuple[Matrix, ...], start: Mapping[FactRef, Value | _Absent] | None = None
 ) -> Iterator[Witness]:
-    """Yield facts, with those of `start`, on which a clause and its mutant differ even after what follows from them is added."""
+    """Yield witnesses, extending `start`, on which a clause and its mutant differ even after derived facts are added."""
     asked = tuple(matrix for matrix in matrices if matrix.id in matrices_read(clause))
     for holding, failing in ((mutant.old, mutant.new), (mutant.new, mutant.old)):
         witness = Question((holding, Not(failing), *mutant.within), asked).ask(start, TRIES_MAX).witness

@@ -1,6 +1,6 @@
 """Installs newer packs from a release of the program, an archive or a folder.
 
-Nothing is written unless every newer pack loads in this version and its examples come out as written.
+Nothing is written unless every newer pack loads in this version and its examples pass.
 """
 
 from __future__ import annotations
@@ -64,7 +64,7 @@ def _is_newer(installed: Path, files: PackFiles, *, today: str, signed: bool) ->
 
 
 def _is_future(name: str, revision: str, today: str) -> bool:
-    """A publisher's day may be ahead by one. A user's own pack may number its revisions in any way."""
+    """Whether a revision is a future date. A publisher may be one day ahead, and a user's own pack need not use dates."""
     is_day = _DATED.match(revision) is not None or (SHIPPED / name).is_dir()
     return is_day and revision[: len(today)] > day_after(today)
 
@@ -82,14 +82,14 @@ def checked_packs(packs: Mapping[str, PackFiles], *, today: str) -> dict[str, Pa
         if _is_future(name, revision := revision_in(files["pack.yaml"]), today):
             hint = "check this machine's date, or have `revision` in its pack.yaml corrected; nothing was changed"
             raise SupportableError(f"the pack `{name}` has the revision {revision}, which is after today ({today})", None, hint)
-    # One pack may use a value that another of them brings. What is wrong with a vocabulary is reported with its pack below.
+    # One pack may use a value that another defines. Vocabulary errors are reported below, with their pack.
     with suppress(PackError):
         add_stored(*(_parts(name, files) for name, files in packs.items()))
     return {name: _understood(name, files) for name, files in packs.items()}
 
 
 def undo_updates(folder: Path) -> str:
-    """Remove all installed updates, so that the packs that ship count again."""
+    """Remove all installed updates, restoring the built-in packs."""
     installed = readable_folder(folder)
     if not installed.is_dir():
         return "no updates are installed; the built-in packs are in use\n"
@@ -114,7 +114,7 @@ def _packs_in(source: Path) -> dict[str, dict[str, bytes]]:
         else:
             unread[PurePosixPath(one.name)] = one.reason
     places = sorted(path.parent for path in members if path.name == "pack.yaml")
-    # The sources of the program hold other packs, too: those of its tests.
+    # The program's source archive also contains test packs.
     places = [one for one in places if one.parent.name == "packs"] or places
     if not places:
         why = next((f": {reason}" for reason in unread.values()), "")
@@ -141,7 +141,7 @@ def _parts(name: str, files: PackFiles) -> Files:
 
 
 def _understood(name: str, files: PackFiles) -> Pack:
-    """Return a pack; where this version does not understand it, or it contradicts itself, say so in a sentence."""
+    """Return a parsed pack, or raise a one-line error if it does not load or fails its examples."""
     problems: Sequence[Problem]
     try:
         pack = parse_files(_parts(name, files), name)
@@ -150,7 +150,7 @@ def _understood(name: str, files: PackFiles) -> Pack:
         problems = error.problems
     if not problems:
         return pack
-    # A newer copy of a pack that ships says so first; what it says that is not understood comes after.
+    # Skip the general notice about a newer revision, and report the specific problem.
     told = [one for one in problems if one not in newer_than_shipped(_parts(name, files), name)]
     unknown = [one for one in told if one.hint != STALE_EXAMPLE]
     if unknown:

@@ -1,8 +1,7 @@
-"""The packs of an issuer on a day -> for which products no deployment at all reaches the best tier, and which clauses stand in the way.
+"""Finds products for which no deployment reaches the best tier, and the clauses that block it.
 
-In: packs as `select` gives them. Out: one flaw a value of a main field (a product with its release, a cluster service, the operating
-system of a node), and the values for which the search came to its bound. What one would get wrong: where no requirement can apply
-the documents say nothing, which is no dead end; such values are left out.
+It checks each value of the main fields: a product with its release, a cluster service, or an operating system. Values to which no
+requirement can apply are skipped, because silence is not a dead end.
 """
 
 from __future__ import annotations
@@ -19,19 +18,19 @@ from supportable.policy.clauses import Clause, Pack, conditions_read
 from supportable.verdict.deciding import FactRef
 
 WAYS_MAX = 4_000
-"""How many partial combinations of facts the search for one value looks at."""
+"""The most partial combinations of facts tried for one value."""
 
 PRODUCT, RELEASE = "workload.product", "workload.release"
 SINGLE = ("cluster.service", "nodes.os.release")
-"""Beside a product with its release, the fields of which each value is looked at."""
+"""The main fields other than product and release."""
 
 Start = Mapping[FactRef, Value | _Absent]
 
 
 class WaysOut(NamedTuple):
-    """The values without a supported way out, how many values were looked at, and those whose search came to its bound.
+    """The values that cannot reach the best tier, the number checked, and those whose search reached its limit.
 
-    `flaws` has one for all values of a field that the same clauses stand in the way of; `stuck` has the facts of each value.
+    `flaws` groups the values of a field that the same clauses block. `stuck` has the facts of each value.
     """
 
     flaws: tuple[Flaw, ...]
@@ -87,7 +86,7 @@ _HINT = "expected if the issuer has ended support; otherwise check the listed cl
 
 
 def _core(against: Sequence[Clause], also: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int) -> list[Clause]:
-    """Return clauses that together leave no way out, none of them needless."""
+    """Return an irreducible set of clauses that block the best tier."""
     kept = list(against)
     for one in against:
         fewer = [other for other in kept if other is not one]
@@ -110,7 +109,7 @@ def starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[Start]:
 
 
 def _products(requirements: Sequence[tuple[Clause, Pack]]) -> dict[Value, tuple[Value, ...]]:
-    """Return the products that requirements name, each with the releases of the families that are asked about beside it."""
+    """Return the products that requirements name, each with all releases of the families that those requirements test."""
     found: dict[Value, dict[Value, None]] = {}
     for clause, pack in requirements:
         products = _named(clause.applies)
@@ -138,14 +137,14 @@ def _named(condition: Condition) -> tuple[Value, ...]:
 
 
 def shown(start: Start) -> Witness:
-    """Return the facts to start from with the number of items they are of."""
+    """Return the starting facts as a witness, with the sizes of their listings."""
     listings = dict.fromkeys(FIELDS[field].listing for field, _ in start)
     sizes: Witness = tuple(((one, None), 2) for one in listings if one is not None)
     return (*sizes, *start.items())
 
 
 def in_words(start: Start) -> str:
-    """Return the facts to start from in words, each once."""
+    """Describe the starting facts, each once."""
     named = dict.fromkeys((field, value) for (field, _), value in start.items())
     return ", ".join(f"`{field}` {_value(value)}" for field, value in named)
 

@@ -1,8 +1,7 @@
-"""Conditions -> the facts of a deployment under which all of them hold, or the certainty that there is none.
+"""Searches for a witness: a minimal deployment that satisfies some conditions.
 
-In: conditions and the tables they ask. Out: `Search`: a witness with no fact too many, or none, and whether every combination was looked
-at. A field takes one value of each class that the conditions can tell apart. What one would get wrong: a listing has at most
-two different items (the second stands for all further ones), so "none" is certain among such deployments only.
+Each field is tried with one value per class that the conditions distinguish. A listing has at most two different items (the second
+represents all further ones), so "none exists" is certain only for such deployments.
 """
 
 from __future__ import annotations
@@ -24,19 +23,19 @@ from supportable.policy.evaluate import Evaluation, evaluate
 from supportable.verdict.deciding import Assignment, FactRef, domains
 
 TRIES_MAX = 2_000
-"""How many partial combinations of facts one search looks at."""
+"""The most partial combinations of facts that one search tries."""
 
 ITEMS_MAX = 200
-"""A listing of a witness has at most so many items, whatever number a condition names."""
+"""The most items in a witness's listing, whatever number a condition names."""
 
 Witness = tuple[tuple[FactRef, Value | _Absent], ...]
 """The facts of a deployment: fields, numbers of items of listings, and the fields of the first and of all further items."""
 
 
 class Search(NamedTuple):
-    """What a search came to: the witness, `None` where none was found; `whole` says whether it looked everywhere.
+    """A search result: the witness or `None`, and whether the search was exhaustive (`whole`).
 
-    `against` are the numbers of the conditions that ruled something out, in the order given.
+    `against` are the indexes of the conditions that excluded some combination.
     """
 
     witness: Witness | None
@@ -55,7 +54,7 @@ class _Exhausted(Exception):
 
 
 def deployment_from(witness: Iterable[tuple[FactRef, Value | _Absent]], name: str = "witness") -> Deployment:
-    """Return the deployment of which these facts are known and nothing else; its listings are complete."""
+    """Return a deployment with only these facts and complete listings."""
     facts: dict[str, Fact] = {}
     items: dict[str, dict[str, Fact]] = {"1": {}, "2": {}}
     sizes: dict[str, int] = {}
@@ -113,7 +112,7 @@ def withstood(clause: Clause) -> Condition:
 
 
 class Question:
-    """Conditions that are all to hold, ready to be asked for a witness, from one start or many."""
+    """Conditions that must all hold, compiled for any number of witness searches."""
 
     def __init__(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> None:
         self.conditions = tuple(conditions)
@@ -131,11 +130,11 @@ class Question:
         self._against: set[int] = set()
 
     def values(self, slot: FactRef) -> tuple[Value | _Absent, ...]:
-        """Return what a slot is tried with: one value of each class, and for a listing the numbers of items that matter."""
+        """Return the values to try for a slot: one per class or, for a listing, the relevant sizes."""
         return self._sizes.get(slot[0], (1, 2, 0)) if slot[0] in LISTINGS else self._domain(slot)
 
     def ask(self, start: Mapping[FactRef, Value | _Absent] | None = None, limit: int = TRIES_MAX, smallest: bool = True) -> Search:
-        """Return a witness that has the facts of `start`; with `smallest`, none of the others is too many."""
+        """Search for a witness that includes the facts of `start`. With `smallest`, it has no other unneeded fact."""
         given = dict(start or {})
         self._tries, self._limit, self._against = 0, limit, set()
         try:
@@ -176,7 +175,7 @@ class Question:
         return None
 
     def _evaluate(self, deployment: Deployment, condition: Condition, item: Item | None) -> Evaluation:
-        """Evaluate by the reference, but each table once for the same facts in its columns: tables are most of the work."""
+        """Evaluate with the reference evaluator, caching table look-ups, which are most of the work."""
         if not isinstance(condition, InMatrix):
             return evaluate(condition, deployment, self.matrices, item, partial(self._evaluate, deployment))
         columns = self.matrices[condition.matrix].columns

@@ -69,7 +69,7 @@ def _forbids(statement: Clause) -> bool:
 
 
 def _against_wording(clause: Clause, pack: Pack, *, lowers: bool) -> str:
-    """Return how the level of a clause differs from its quotation; `lowers` says that one of its topic rules lowers the level."""
+    """Describe how a clause's level differs from its quotation. `lowers`: one of its topic rules lowers the level."""
     quoted = _plain(clause.level_words or clause.citation.words)
     binding = _NO_SUPPORT.search(quoted) or _MUST.search(quoted)
     if clause.kind == "recommendation":

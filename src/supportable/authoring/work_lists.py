@@ -1,7 +1,6 @@
-"""What people who keep packs right work with, beside the packs: lists of sentences, the typical systems and the scope.
+"""Loads the maintenance files that accompany the packs: sentence lists, typical systems and scopes.
 
-In: the folder of a pack, or a file. Out: lists by document; systems. None of it is part of what a pack means, and a pack without
-it has none.
+They are optional and do not affect a pack's meaning.
 """
 
 from __future__ import annotations
@@ -24,17 +23,17 @@ _Entry = TypeVar("_Entry")
 
 
 def load_work_lists(folder: Path) -> dict[str, list[Listed]]:
-    """Return the work lists of a pack by the document that each is of."""
+    """Return a pack's work lists by document."""
     return {path.stem: parse_work_list(_read(path).decode("utf-8", "replace")) for path in sorted(folder.glob("sentences/*.txt"))}
 
 
 def load_systems(path: Path = SYSTEMS) -> tuple[System, ...]:
-    """Return the systems of a file; raise `PackError` with everything that is wrong with them."""
+    """Return the systems of a file, or raise `PackError` with all problems."""
     return _load(path, parse_systems)
 
 
 def load_scopes() -> tuple[Scope, ...]:
-    """Return what the packs that ship cover, by product."""
+    """Return the scope of the built-in packs, by product."""
     return _load(SHIPPED / "scope.yaml", parse_scopes)
 
 

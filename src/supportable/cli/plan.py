@@ -1,8 +1,7 @@
-"""`supportable plan`: arguments -> one call of `plan/make` -> text and exit code.
+"""`supportable plan`: prints a plan and writes the files given with `-o`.
 
-In: words somebody typed. Out: text on standard output, and the files named with `-o`. Exit codes: 0 there is a plan, or nothing is to be
-done; 10 there is no way; 11 none was found, and it is not proven that there is none, or it hangs on a question; 3 no document says
-anything.
+Exit codes: 0 if there is a plan or no change is needed; 10 if it is proven that there is no plan; 11 if none was found without such a
+proof, or more information is needed; 3 if no document applies.
 """
 
 from __future__ import annotations
@@ -120,7 +119,7 @@ def run(options: argparse.Namespace) -> int:
 
 
 def _begin_with(headline: str, form: str) -> None:
-    """Print the answer before the reason why there is no plan. Programs that read another format get nothing on standard output."""
+    """Print the headline before the error. For formats other than text it goes to standard error, so that parsers get no output."""
     from supportable.pages.words import filled, printable
 
     text = "\n".join(filled(printable(headline), width(), 0, 2)) + "\n\n"

@@ -1,7 +1,4 @@
-"""`supportable policy`: arguments -> one call of `authoring/packs`, `authoring/imports` or `authoring/new` -> text and exit code.
-
-In: words somebody typed. Out: text on standard output. What is looked for on a day is looked for on today's, unless one is given.
-"""
+"""`supportable policy`: the commands for pack authors. Dates default to today."""
 
 from __future__ import annotations
 

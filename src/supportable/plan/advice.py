@@ -1,4 +1,4 @@
-"""A plan -> what a specialist would say of it: what to fix now, what by which day, and what is supported after each phase."""
+"""Turns a plan into advice: what to fix now, what is due later, and the support status after each phase."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from supportable.plan.steps import Step, Way, way_of
 from supportable.plan.tidying import tidied
 
 JUDGED_MAX = 8
-"""So many steps are each followed by what is supported then; of more only the last of a phase is."""
+"""Up to this many steps, the status is shown after each step; with more, only after each phase."""
 
 
 class Phase(NamedTuple):
-    """Steps that belong together, with the answer and the chosen values after them.
+    """Steps with a common deadline, and the answer and chosen values after them.
 
-    `by` is the last day for them, `None` where they are due now; `because` what ends on it. Where the plan runs out before that end, `by`
-    is its last day, and `ends` the day of that end. `instead` is a rolling upgrade that puts off the migration of this phase.
+    `by` is the deadline (`None`: now) and `because` says what ends on it. If the plan expires earlier, `by` is the plan's last date and
+    `ends` the original deadline. `instead` is a rolling upgrade that postpones this phase's migration.
     """
 
     by: str | None
@@ -42,10 +42,10 @@ class Phase(NamedTuple):
 
 
 class Advice(NamedTuple):
-    """What is said of a deployment and its plan: the answer before, phases in their order, and what can be bought beside them.
+    """The answer before the plan, its phases in order, and the extended support on offer.
 
-    `stopgap` is small work that fixes it for the time being, where the plan begins with a migration. `settled` are the fields that nobody
-    need be asked for: they are known, or the work sets them anew.
+    `stopgap` is a small temporary fix for a plan that begins with a migration. `settled` are the fields that need no question, because
+    they are known or the work resets them.
     """
 
     before: Answer
@@ -54,29 +54,29 @@ class Advice(NamedTuple):
     stopgap: Phase | None = None
     settled: frozenset[str] = frozenset()
     unchanged: Answer | None = None
-    """Where nothing is changed: `before`, with the last day by all dated rules."""
+    """If nothing changes: `before`, with the end date from all dated rules."""
     machine: bool = False
-    """Whether it is about one machine, and neither its facts nor the steps speak of a cluster."""
+    """Whether this is a single machine: neither its facts nor the steps imply a cluster."""
 
     @property
     def leading(self) -> Phase | None:
-        """The first phase in which a rule asks for work, without an update that none asks for."""
+        """The first phase with a required step, without its optional updates."""
         asked = (phase._replace(steps=tuple(done for done in phase.steps if not done.optional)) for phase in self.phases)
         return next((phase for phase in asked if phase.steps), None)
 
     @property
     def first(self) -> tuple[Step, ...]:
-        """The steps of that phase."""
+        """The steps of the leading phase."""
         return tuple(done.step for done in self.leading.steps) if self.leading is not None else ()
 
     @property
     def last(self) -> Answer:
-        """The answer after everything."""
+        """The answer after all phases."""
         return self.phases[-1].after if self.phases else self.unchanged or self.before
 
 
 def advice_of(way: Way | None, planner: Planner, answers: After, later: Callable[[str], After], until: str, *, before: Answer) -> Advice:
-    """Return what is said of the first way, or of the deployment where there is none; `later` answers for another day."""
+    """Return the advice for the first plan, or for the unchanged deployment if there is none. `later` evaluates on another date."""
     offers = {(one.name, one.product): one for one in offers_of(answers)}
     needed = [{one.clause.id for one in step.needed} for step in (way.steps if way is not None else ()) if step.field in LARGE]
     ends = [end[0] for end in (answers.due(planner, {}, clauses) for clauses in needed) if end is not None]
@@ -85,7 +85,7 @@ def advice_of(way: Way | None, planner: Planner, answers: After, later: Callable
             offers.setdefault((one.name, one.product), one)
     bought = [one for one in offers.values() if one.bought]
     phases = _within_the_plan(list(_phases(way, planner, answers=answers, bought=bought)), before) if way is not None else ()
-    # Time cannot be bought for later where a move is due now whatever is bought.
+    # Future extended support is of no use if a migration is due now anyway.
     urgent = before.status == NOT_SUPPORTED and all(phase.by is None for phase in phases)
     useful = tuple(one for one in offers.values() if one.bought or one.ends is None or not urgent)
     machine = is_machine(answers.known) and not any(implies_cluster(done.step.field) for phase in phases for done in phase.steps)
@@ -106,7 +106,7 @@ def _settled(way: Way | None, planner: Planner, answers: After) -> frozenset[str
 
 
 def stopgap_of(advice: Advice, now: Reached, *, answers: After) -> Phase | None:
-    """Return the cheapest way for today, where that needs no migration and the plan begins with one."""
+    """Return the cheapest fix for today, if it needs no migration and the plan begins with one."""
     choice = now.found.choice or {}
     urgent = advice.leading is not None and advice.leading.by is None and any(step.field in LARGE for step in advice.first)
     if not urgent or any(field in LARGE for field, _ in choice):
@@ -115,17 +115,17 @@ def stopgap_of(advice: Advice, now: Reached, *, answers: After) -> Phase | None:
 
 
 def as_advised(way: Way, advice: Advice) -> Way:
-    """Return a way with its changes in the order in which they are done."""
+    """Return a plan with its changes sorted into the order of the advice."""
     slots = [slot for phase in advice.phases for done in phase.steps for slot in slots_of(done.step)]
     places = {slot: at for at, slot in enumerate(slots)}
     return way._replace(steps=tuple(sorted(way.steps, key=lambda step: (step.kind != "look", places.get(slots_of(step)[0], len(slots))))))
 
 
 def _phases(way: Way, planner: Planner, *, answers: After, bought: Sequence[Offer] = ()) -> Iterator[Phase]:
-    """Yield the phases of a way, each step with how it is done and what is supported after it."""
+    """Yield the phases of a plan, with the procedure and resulting status of each step."""
     changes = [step for step in way.steps if step.kind == "change"]
     moved = any(step.field == RELEASE for step in changes)
-    # A new release is set up in its way at once.
+    # The topology is configured as part of installing a new release.
     work = [step for step in changes if not (moved and step.field == TOPOLOGY)]
     waiting = phases_of(way.choice, work, planner=planner, answers=answers, bought=bought)
     if waiting and waiting[0].by is not None:
@@ -146,7 +146,7 @@ def _phases(way: Way, planner: Planner, *, answers: After, bought: Sequence[Offe
 
 
 def _carried_out(schedule: Schedule, due: DueWork, *, each: bool) -> tuple[list[Done], DueWork | None]:
-    """Return the steps of a phase, and what of it can wait because a release on the way is supported for a good while."""
+    """Return the steps of a phase, and the remainder that can wait because an intermediate release is supported long enough."""
     steps: list[Done] = []
     wanted = any(asked.pack.issuer == YOU for step in due.steps for asked in step.needed)
     worth = day_from(due.by or schedule.answers.as_of, GAIN_DAYS)
@@ -161,7 +161,7 @@ def _carried_out(schedule: Schedule, due: DueWork, *, each: bool) -> tuple[list[
 
 
 def _instead(schedule: Schedule, due: DueWork) -> tuple[Done, ...]:
-    """Return the rolling upgrade that can take the place of a migration to a new operating system."""
+    """Return the rolling upgrade that can replace a migration to a new operating system."""
     large = [step for step in due.steps if step.field in LARGE]
     if [step.field for step in large] != [SYSTEM] or not schedule.needs_new_cluster(due.steps):
         return ()
@@ -171,7 +171,7 @@ def _instead(schedule: Schedule, due: DueWork) -> tuple[Done, ...]:
 
 
 def _within_the_plan(phases: Sequence[Phase], before: Answer) -> tuple[Phase, ...]:
-    """Return the phases with none due after what comes before it, or the whole plan, has run out."""
+    """Move deadlines forward so that no phase is due after the previous phase, or the whole plan, has expired."""
     found: list[Phase] = []
     for phase in phases:
         by, last, previous = phase.by or "", phases[-1].after.until, found[-1].after if found else before

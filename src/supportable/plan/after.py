@@ -1,6 +1,7 @@
-"""What a plan's choice of values leads to: the deployment as evidence would show it afterwards, and its answer.
+"""Computes the deployment and the answer that result from a plan's chosen values.
 
-What work sets anew, and nobody chose, is not known any more. What was only assumed is assumed anew, for another release has other defaults.
+Facts that the work resets become unknown unless the plan chooses them. Assumptions are made again, because another release has other
+defaults.
 """
 
 from __future__ import annotations
@@ -31,13 +32,13 @@ from supportable.verdict.judge import Judgement, judge
 from supportable.verdict.waivers import WaiverStatus
 
 ANSWERS_MAX = 2_000
-"""So many answers are kept for the deployments that follow."""
+"""The most answers cached for later deployments."""
 
 
 class SharedAnswers:
-    """What was answered by the packs of one day. The plans of a fleet lead to few different states, so they share it.
+    """A cache of answers for one date, shared by a fleet's plans because they lead to few distinct states.
 
-    `brief` answers lack what is fine and the notes on documents, which the plan of a fleet does not show.
+    `brief` answers omit passed checks and document notes, which a fleet plan does not show.
     """
 
     def __init__(self, *, brief: bool = False) -> None:
@@ -46,7 +47,7 @@ class SharedAnswers:
         self.answers: dict[Hashable, Answer] = {}
 
     def make_room(self) -> None:
-        """Forget what has grown too large."""
+        """Clear caches that have grown too large."""
         if self.memory.full:
             self.memory = Memory()
         if len(self.answers) > ANSWERS_MAX:
@@ -54,7 +55,7 @@ class SharedAnswers:
 
 
 class After:
-    """Answers for what choices lead to, by the packs of the day of a plan."""
+    """Evaluates the results of choices against the packs of one date."""
 
     def __init__(
         self,
@@ -68,15 +69,15 @@ class After:
     ) -> None:
         self.known, self.packs, self.as_of, self.published, self.waivers = known, packs, as_of, published, waivers
         self.documents: tuple[str, ...] = ()
-        """The documents that alone were asked, where the user named some: they need not answer everything."""
+        """The documents that the user restricted the plan to. They need not answer every required question."""
         self.days: Days | None = None
-        """Until when what a choice leads to lasts, where that was worked out: the answer knows the days of tables alone."""
+        """Finds the end date of a result from all dated rules; the answer itself only knows the dates in tables."""
         self._shared = shared or SharedAnswers()
         self._shared.make_room()
         self._asked = frozenset(compiled.pack.issuer for compiled in packs)
 
     def answer(self, planner: Planner, choice: Choice, *, made: Choice | None = None) -> Answer:
-        """Return the answer for the deployment after a choice; `made` are settings that somebody makes beside it."""
+        """Return the answer for the deployment after a choice and the additional settings in `made`."""
         known = after(self.known, planner, choice)
         found = self.answer_for(changed(known, made) if made else known)
         if found.status == NOT_SUPPORTED:
@@ -89,17 +90,17 @@ class After:
         return found._replace(until=last.day, ends=_ends(last, deployment))
 
     def due(self, planner: Planner, choice: Choice, clauses: Collection[str]) -> tuple[str, str] | None:
-        """Return the last day on which what a choice leads to meets some clauses, and what ends then; `None` where nothing known does."""
+        """Return the last date on which the result of a choice meets these clauses and what ends then, or `None` if no end is known."""
         last, deployment = self._last(planner, choice, clauses)
         return (last.day, _ends(last, deployment)) if last.day is not None else None
 
     def failures(self) -> list[Failure]:
-        """Return the requirements that the deployment fails as it is, with what can be bought for them, and nothing in words."""
+        """Return the requirements that the deployment fails now, with their offers. No text is generated."""
         ground = ground_of(self._judged(self.known)) if self.waivers else ground_among_many(self.known, self.packs, self._shared.memory)
         return surely_failing(ground, ground.run(ground.known))
 
     def answer_for(self, deployment: Deployment, ready: Answer | None = None) -> Answer:
-        """Return the answer for the deployment, as it is or after some work; it is `ready` where the caller has it already."""
+        """Return the cached answer for a deployment. Pass `ready` if the answer is already known."""
         key, answers = (self._asked, self.documents, state_of(deployment)), self._shared.answers
         if key not in answers:
             answers[key] = ready or self._answered(deployment)
@@ -131,21 +132,21 @@ class After:
 
 
 def _ends(last: Last, deployment: Deployment) -> str:
-    """Return what ends on a last day, in words that follow "when": those of the table `endings`, or the finding of the day after."""
+    """Describe what ends on a date, as a phrase that follows "when": from the table `endings`, or else the next day's finding."""
     if not last.then:
         return "a policy document expires"
-    # Which nodes have what ends, the steps say.
+    # The steps already name the affected nodes.
     clause, pack, deployment = last.then[0].clause, last.then[0].pack, nameless(deployment)
     reads = reads_that_fail(*Explainer(deployment, pack.matrices).evaluate_clause(clause))
     ahead = ending_of(clause.id)
-    # A sentence that names the day of the end speaks of the past.
+    # A sentence with the end date is in the past tense, so it does not fit here.
     saying = ahead or ("" if "end" in places_of(clause.failed) else clause.failed)
     finding = filled(saying, Places(pack.issuer, deployment, reads).value, capital=not ahead) if saying else None
     return (finding or f"this rule is no longer met: {clause.says}").rstrip(".")
 
 
 def nameless(deployment: Deployment) -> Deployment:
-    """Return a deployment whose nodes no sentence names."""
+    """Return the deployment with placeholder node names, which sentences omit."""
     nodes = deployment.listing("nodes")
     items = tuple(one._replace(name=f"({number})") for number, one in enumerate(nodes.items, 1))
     return deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)})
@@ -170,6 +171,6 @@ def after(known: Deployment, planner: Planner, choice: Choice) -> Deployment:
 def _changed(item: Item, owner: str | None, chosen: dict[FactRef, Fact], gone: Iterable[FactRef]) -> Item:
     out = {field for field, name in gone if name == owner}
     new = {field: fact for (field, name), fact in chosen.items() if name == owner}
-    # What followed from facts before the work is worked out anew.
+    # Derived facts must be derived again after the work.
     facts = {field: fact for field, fact in item.facts.items() if field not in out and not follows(field, fact)} | new
     return Item(item.name, facts, values_of(facts))

@@ -1,8 +1,7 @@
-"""What is to be supported, and until when -> the cheapest way there, or the one that lasts longest.
+"""Searches for the cheapest plan that stays supported until a date, or else the one that lasts longest.
 
-In: a footing, the packs of its day, and what the user asks for. Out: `Reached`. First every clause has to hold; only where no way leads
-there may a document leave open what it does not mention. What one would get wrong: only a clause that forbids is a wall, and a way that
-ends soon is taken only where none lasts longer.
+The search first requires every clause to hold. Only if that fails may a clause stay unknown because its document does not mention the
+combination: only an explicit prohibition blocks a plan. A short-lived plan is chosen only if none lasts longer.
 """
 
 from __future__ import annotations
@@ -33,29 +32,29 @@ from supportable.policy.procedures import all_numbered_releases, numbered_releas
 from supportable.verdict.deciding import FactRef
 
 OPENED_MAX = 5
-"""So often a clause that leaves the way open is taken for a question to its issuer."""
+"""The most rounds in which undecidable clauses are turned into questions for the vendor."""
 
 ENDS_MAX = 6
-"""So often clauses of a later day that cannot all be met are left out."""
+"""The most rounds in which future clauses that cannot all be met are dropped."""
 
 LONGER_MAX = 8
-"""So many ways that each last longer than the one before are looked for."""
+"""The most attempts to find a plan that lasts longer than the previous one."""
 
 GAIN_DAYS = 90
-"""More work is planned for lasting longer only where it gains so many days."""
+"""Extra work is planned for a later end date only if it gains at least this many days."""
 
 PLATFORMS = ("nodes.hypervisor", "cluster.service")
-"""What a plan exchanges only for something that documents cover."""
+"""Fields that a plan changes only to a value that the documents cover."""
 
 PLATFORMS_MAX = 4
-"""So many ways with other platforms are looked at."""
+"""The most plans with other platforms that are compared."""
 
 WORTH = 1.25
-"""A way that lasts much longer is taken where it costs no more than so many times the cheapest: nobody migrates twice who need not."""
+"""A much longer-lasting plan is preferred if it costs at most this multiple of the cheapest, to avoid migrating twice."""
 
 
 class Terms(NamedTuple):
-    """What the user asks for: the level, of which issuers (of all that are involved where none is named), and within which bounds."""
+    """The target level, the issuers (empty: all that are involved) and the user's constraints."""
 
     level: Level
     issuers: tuple[str, ...]
@@ -66,14 +65,14 @@ class Terms(NamedTuple):
 
 
 class Ending(NamedTuple):
-    """Clauses of a later day that nothing meets then, and the day until which they are to be met."""
+    """Future clauses that no configuration meets on the target date, and the earlier date until which they must be met."""
 
     clauses: frozenset[str] = frozenset()
     day: str | None = None
 
 
 class Reached(NamedTuple):
-    """What was found, and the planner that found it. `opened` are clauses of which the documents leave open whether they are met then."""
+    """A search result and its planner. `opened` are the clauses that may stay unknown because their documents are silent."""
 
     planner: Planner
     found: Found
@@ -82,11 +81,11 @@ class Reached(NamedTuple):
 
 
 Grounds = dict[tuple[str | None, Ending] | None, Requirements]
-"""What is asked for, by the day until which it is to last; under `None` without what the user wants."""
+"""Requirements by target date. The key `None` holds today's requirements without those from `--want`."""
 
 
 class Aims:
-    """Searches for one deployment, each for a day until which the level is to be kept."""
+    """Runs the searches for one deployment, each for a date until which the level must hold."""
 
     def __init__(
         self,
@@ -97,25 +96,25 @@ class Aims:
         planner_for: Callable[[SearchSpace], Planner],
         grounds: Grounds,
     ) -> None:
-        """`grounds` is added to, and may be shared by all deployments with the same packs and terms."""
+        """`grounds` is a cache that all deployments with the same packs and terms may share."""
         self.footing, self.packs, self.packs_on, self.terms, self.planner_for = footing, packs, packs_on, terms, planner_for
         if None not in grounds:
             grounds[None] = Requirements(packs, terms.level, terms.issuers, terms.model.rules)
             if not terms.wanted:
                 grounds[None, Ending()] = grounds[None]
         self.ground = grounds[None]
-        """What the documents ask of the day of the plan, without what the user wants."""
+        """Today's requirements, without those from `--want`."""
         self._grounds = grounds
         self._runs: dict[object, Outcomes] = {}
         self.excluded: set[tuple[FactRef, Value | _Absent]] = set()
-        """Values that no way leads to, for no document covers what they lead to."""
+        """Values that plans must avoid, because no document covers the result."""
         self.kept: tuple[str, ...] = ()
-        """Platforms that are not exchanged only for lasting longer."""
+        """Platform fields that are not changed merely to last longer."""
 
     def reach(self, now: Reached, until: str, *, longer: Sequence[str], answers: After) -> Reached:
-        """Return the cheapest way to a state that lasts until a day, or to the one that lasts longest; `now` is the way for today.
+        """Return the cheapest plan that lasts until a date, or else the one that lasts longest. `now` is the plan for today.
 
-        Where it changes something anyway and hardly more makes it last until one of the `longer` days, the first such is taken.
+        If changes are needed anyway and a little more work lasts until one of the `longer` dates, the first such plan is returned.
         """
         if now.found.choice is None:
             return now
@@ -132,13 +131,13 @@ class Aims:
         return best
 
     def _open(self, way: Reached, answers: After) -> int:
-        """Return how many questions a way leaves, to people and to vendors; one that a setting settles does not count."""
+        """Count the questions that remain after a plan, except those that a setting resolves."""
         moves, answer = self.terms.model.moves, _answer_after(way, answers)
         asked = [one for one in answer.questions if not all(field in moves and moves[field].work in SETTINGS for field in one.fields)]
         return len(answer.not_covered) + len(asked)
 
     def today(self, answers: After, before: Answer) -> Reached:
-        """Return the cheapest way now, if there is one on which documents answer as many questions as `before` the cheapest such."""
+        """Return the cheapest plan for today, preferring one that leaves no more questions uncovered than `before`."""
         ways: list[tuple[bool, int, Reached]] = []
         first: Reached | None = None
         for _ in range(PLATFORMS_MAX):
@@ -151,7 +150,7 @@ class Aims:
             moved = {
                 (slot, value) for slot, value in way.found.choice.items() if slot[0] in PLATFORMS and way.planner.space.sets_anew(slot)
             }
-            # A way that has no other beside it needs no answer to be compared by.
+            # A single candidate needs no answer for comparison.
             open_now = bool(moved or ways) and len(_answer_after(way, answers).not_covered) > len(before.not_covered)
             ways.append((open_now, way.found.cost, way))
             if not open_now or not moved:
@@ -165,7 +164,7 @@ class Aims:
         return best[2]
 
     def _longest(self, now: Reached, until: str, answers: After) -> Reached:
-        """Return the way on which everything lasts until a day that can, and the rest as long as it can."""
+        """Return the plan in which everything that can last until the date does, and the rest lasts as long as possible."""
         best, ending = self._without_ends(now, until)
         way, enough = best, ""
         for _ in range(LONGER_MAX):
@@ -182,13 +181,13 @@ class Aims:
             way = more
         ends = {field for rule in self.ground.requirements if rule.clause.id in ending for field in rule.fields}
         if ends & (_fields(best) - _fields(now)):
-            # What is replaced and then ends all the same has to gain enough, too.
+            # A replacement that still expires early must also gain enough time.
             first, last = (answers.answer(each.planner, each.found.choice or {}).until for each in (now, best))
             return now if first is not None and last is not None and last < day_from(first, GAIN_DAYS) else best
         return best
 
     def _silent_on_hosts(self, way: Reached, ending: frozenset[str]) -> frozenset[str]:
-        """Return the clauses that may not mention a later release of hosts that end: a question to the vendor is better than an end."""
+        """Return the clauses that may be silent on a newer host release. A question for the vendor is better than an end of support."""
         asked = self.ground.requirements
         fields = _host_fields().intersection(field for rule in asked if rule.clause.id in ending for field in rule.fields)
         space, chosen = way.planner.space, way.found.choice or {}
@@ -199,8 +198,8 @@ class Aims:
         return frozenset(rule.clause.id for rule in about if may_be_silent(rule))
 
     def _without_ends(self, now: Reached, until: str) -> tuple[Reached, frozenset[str]]:
-        """Return the way to what lasts until a day but for the clauses that nothing meets then, and those clauses."""
-        # Mostly it is the hypervisor, whose releases are short-lived; to find that out clause by clause costs more than the whole plan.
+        """Return the plan that lasts until a date except for the clauses that cannot be met then, and those clauses."""
+        # The cause is usually the short-lived hypervisor. Try that first: finding it clause by clause costs more than the whole plan.
         asked = self._grounds[until, Ending()].requirements
         ending = frozenset(one.clause.id for one in asked if is_later(one.pack) and not _host_fields().isdisjoint(one.fields))
         if ending and (way := self._try(until, now.opened, Ending(ending))).found.choice is not None:
@@ -221,7 +220,7 @@ class Aims:
     def _try(self, day: str | None, opened: frozenset[str], ending: Ending = Ending()) -> Reached:  # noqa: B008 - never changed
         planner = self.planner(day, opened, ending)
         found, space = planner.cheapest(), planner.space
-        # What was bought for one release lifts nothing for the next.
+        # Extended support for one release does not carry over to the next.
         moved = {field for field, _ in found.choice or ()}.intersection((RELEASE, SYSTEM))
         over = {number for number in space.latitude.lifted if moved.intersection(space.ground.requirements[number].fields)}
         over = {number for number in over if day is None or is_later(space.ground.requirements[number].pack)}
@@ -232,7 +231,7 @@ class Aims:
         return Reached(planner, found, opened, ending)
 
     def planner(self, day: str | None = None, opened: frozenset[str] = frozenset(), ending: Ending = Ending()) -> Planner:  # noqa: B008
-        """Return the planner for a state that is at the level now and, where a day is given, then."""
+        """Return the planner for a state that reaches the level today and, if given, on `day`."""
         terms, key = self.terms, (day, ending)
         if key not in self._grounds:
             later = [] if day is None else list(later_packs(self.packs, self.packs_on(day), day, without=ending.clauses))
@@ -246,9 +245,9 @@ class Aims:
         return self.planner_for(space.without(self.excluded) if self.excluded else space)
 
     def walk(self, opened: frozenset[str], choice: Choice, *, first: Sequence[str]) -> tuple[SearchSpace, Choice]:
-        """Return the space in which the work of a choice is put in order, and the work: what is ordinary after it is so from the start.
+        """Return the search space and the changes for ordering a rollout. Values assumed after the work are assumed from the start.
 
-        The work on the fields of `first` comes before a migration.
+        The fields in `first` are changed before a migration.
         """
         terms, usual = self.terms, self.planner(None, opened).space.latitude.usual
         base = changed(self.footing.deployment, {slot: value for slot, value in choice.items() if slot in usual})
@@ -265,7 +264,7 @@ class Aims:
         return found._replace(open=found.open.union(one.number for one in ground.requirements if one.clause.id in opened))
 
     def _opened(self, blocked: Reached) -> Reached:
-        """Return a way on which as few clauses as it takes are left open by their documents; `blocked` where there is none."""
+        """Return a plan that lets as few clauses as possible stay unknown, or `blocked` if there is none."""
         opened: frozenset[str] = frozenset()
         last = blocked
         for _ in range(OPENED_MAX):
@@ -293,17 +292,17 @@ def _host_fields() -> frozenset[str]:
 
 
 def _answer_after(way: Reached, answers: After) -> Answer:
-    """Return the answer for what a way leads to, without working out until when that lasts."""
+    """Return the answer for the result of a plan, without computing its end date."""
     return answers.answer_for(after(answers.known, way.planner, way.found.choice or {}))
 
 
 def _fields(way: Reached) -> set[str]:
-    """Return the fields that a way works on."""
+    """Return the fields that a plan changes."""
     return {field for field, _ in way.planner.anew(way.found.choice or {})}
 
 
 def may_be_silent(requirement: Requirement) -> bool:
-    """Whether a requirement can stay unknown though every fact is known: its document does not mention everything."""
+    """Whether a requirement can stay unknown even if all facts are known, because its document is not exhaustive."""
     clause, asked = requirement.clause, set(matrices_read(requirement.clause))
     conditions = (one for whole in (clause.applies, clause.requires) if whole is not None for one in walk(whole))
     return any(one.unlisted is UNKNOWN for one in requirement.pack.matrices if one.id in asked) or any(

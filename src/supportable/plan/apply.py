@@ -1,7 +1,6 @@
-"""The use case of changes to a deployment file: read it, rewrite it, show the difference, save it.
+"""Applies a plan to a deployment file: reads it, rewrites it, shows the diff and saves it.
 
-In: the path of a deployment file and changes. Out: its old and new text; the file itself is written by `save` alone. What one would get
-wrong: somebody may edit the file while the difference is looked at, so it is compared with what was read before it is written.
+Only `save` writes. The file may be edited while the user reviews the diff, so `save` first checks that it is unchanged.
 """
 
 from __future__ import annotations
@@ -34,7 +33,7 @@ from supportable.verdict.deciding import FactRef
 
 
 class Rewriting(NamedTuple):
-    """A deployment file as it was read and as it is to be."""
+    """A deployment file with its old and new text."""
 
     path: Path
     old: str
@@ -46,7 +45,7 @@ class Rewriting(NamedTuple):
 
 
 def applied(planned: Planned, path: Path) -> Rewriting:
-    """Return a deployment file with the changes of a plan that has a way, written nowhere."""
+    """Return a deployment file with the changes of a successful plan. Nothing is written."""
     way = planned.plan.ways[0]
     assert planned.advice is not None
     changes = list(dict.fromkeys([*changes_of(way), *settings_of(planned.advice)]))
@@ -54,9 +53,9 @@ def applied(planned: Planned, path: Path) -> Rewriting:
 
 
 def rewrite(path: Path, changes: Sequence[Change], gone: Collection[FactRef] = ()) -> Rewriting:
-    """Return the file with the changes, written nowhere; raise `DeploymentFileError` with all problems of a file that is not right.
+    """Return the changed file without writing it. Raise `DeploymentFileError` with all problems of an invalid file.
 
-    `gone` are facts that the work sets anew; of these, the updates of the old release are taken out.
+    `gone` are the facts that the work resets; those that are updates of the old release are removed.
     """
     text = _text(path)
     _check(path.name, text)
@@ -72,14 +71,14 @@ def rewrite(path: Path, changes: Sequence[Change], gone: Collection[FactRef] = (
 
 
 def changes_of(way: Way) -> list[Change]:
-    """Return what a plan changes, as changes of a file: not what it only counts on, for nobody has seen that yet."""
+    """Return a plan's changes to the file. Values that the plan only assumes are omitted, because they are unverified."""
     done = [step for step in way.steps if step.kind != "look"]
-    # Of nodes that nobody named, a file says nothing.
+    # Placeholder nodes do not appear in the file.
     return [Change(step.field, item, step.values[0]) for step in done for item in (step.items or (None,)) if item not in STAND_INS]
 
 
 def settings_of(advice: Advice) -> list[Change]:
-    """Return the settings that are made with a new system, and the minor release of one that stays, as changes of a file."""
+    """Return the file changes for the settings of a new operating system, or for the minor release of one that stays."""
     steps = [done for phase in advice.phases for done in phase.steps]
     made = [(setting.field, setting.value, done.step.items) for done in steps for setting in done.settings]
     stays = all(done.step.field != SYSTEM for done in steps)
@@ -88,7 +87,7 @@ def settings_of(advice: Advice) -> list[Change]:
 
 
 def set_anew(way: Way, deployment: Deployment) -> list[FactRef]:
-    """Return the facts that somebody gave and that the work of a plan sets anew without a value."""
+    """Return the stated facts that a plan resets without choosing a new value."""
     after = _facts_of(way.after)
     return [
         slot
@@ -98,7 +97,7 @@ def set_anew(way: Way, deployment: Deployment) -> list[FactRef]:
 
 
 def to_be_looked_at(way: Way, deployment: Deployment) -> list[str]:
-    """Return, a line each, the facts that the work of a plan sets anew without a value: what the file says of them may be over."""
+    """Return one reminder per field that the plan resets, because its value in the file may be outdated."""
     found: dict[str, list[str]] = {}
     for field, item in set_anew(way, deployment):
         found.setdefault(field, []).extend([item] if item is not None else [])
@@ -115,10 +114,10 @@ def _facts_of(deployment: Deployment) -> dict[FactRef, Fact]:
 
 
 def save(made: Rewriting) -> None:
-    """Write the new text whole or not at all, with the file's mode; behind a link, into the file that it leads to."""
+    """Write the new text atomically, keeping the file's mode and following a symbolic link."""
     if made.new == made.old:
         return
-    # The file is named as the user named it, but for a link, which would be lost.
+    # Keep the user's spelling of the path, but resolve a link so that it is not replaced.
     target = made.path.resolve() if made.path.is_symlink() else made.path
     if _text(made.path) != made.old:
         raise SupportableError(

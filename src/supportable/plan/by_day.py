@@ -1,4 +1,4 @@
-"""The packs of a plan's day and of later days, each opened and compiled only when it is needed."""
+"""Loads and compiles packs lazily, for the date of a plan and for later dates."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from supportable.verdict.pack_days import PackDays
 
 
 class PacksByDay:
-    """The packs of a question with the clauses about some topics, on the day of the question and later."""
+    """A question's packs, including the clauses for the given topics, on its date and later."""
 
     def __init__(self, question: Question, topics: Collection[str] = (), about: Deployment | None = None) -> None:
-        """Packs that say nothing `about` a deployment stay closed in `today`."""
+        """Packs that do not apply to the deployment `about` are not loaded into `today`."""
         self.question, self._topics = question, topics
         self._cache = Cache(question.cache)
         self.today = compiled_with_topics(compiled_packs(question, about, self._cache), topics)
@@ -40,7 +40,7 @@ class PacksByDay:
                 yield self._dated[place]
 
     def on(self, day: str, issuers: Collection[str] | None = None) -> list[Compiled]:
-        """Return the packs of these issuers, or of all, as they stand on a day."""
+        """Return the packs of these issuers, or of all, as in effect on a date."""
         return [pack.base if day == self.question.as_of else pack.on(day) for pack in self.dated(issuers)]
 
     def _narrowed(self, pack: Pack) -> Pack:

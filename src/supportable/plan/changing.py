@@ -1,4 +1,4 @@
-"""A deployment and new values for some of its slots -> the deployment with them, in which nobody has seen the new facts yet."""
+"""Returns a copy of a deployment with new values in some slots."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Current = Value | _Absent | None
 
 
 def changed(deployment: Deployment, chosen: Mapping[FactRef, Value | _Absent], unset: Iterable[FactRef] = ()) -> Deployment:
-    """Return a deployment with facts replaced; the new ones have no source, for nobody has seen them."""
+    """Return a deployment with facts replaced. The new facts have no source, because they were not observed."""
     owned: dict[str | None, dict[str, Current]] = {}
     for (field, owner), value in (*chosen.items(), *((slot, None) for slot in unset)):
         owned.setdefault(owner, {})[field] = value

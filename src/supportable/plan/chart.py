@@ -1,6 +1,6 @@
-"""A plan -> a Mermaid flowchart of what the screen says: the answer, the steps by their days, and what is supported after them.
+"""Renders the summary of a plan as a Mermaid flowchart: the answer, the steps by deadline, and the resulting status.
 
-The reasons and the path step by step are in `mermaid`. Whatever evidence or a document says stands in labels, escaped.
+`mermaid` renders the detailed chart. Text from evidence or documents appears only in escaped labels.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from supportable.plan.planned import Planned
 from supportable.plan.said import said_of
 
 WIDTH = 60
-"""Characters in a line of a box; Mermaid 10 wraps none by itself."""
+"""Characters per line in a box; Mermaid 10 does not wrap text."""
 
 
 def render(planned: Planned) -> str:

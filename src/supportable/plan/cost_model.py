@@ -1,7 +1,7 @@
-"""What can be changed about a deployment, by which work, and what it costs: the model that plans are made by.
+"""The cost model: which fields can be changed, by what kind of work, and at what price.
 
-In: nothing (values; `plan/parse_cost_model` reads them from a file). Out: `Model`. What one would get wrong: prices are estimates of ours
-or of the user, never a vendor's; a field without a move is given, and can only be looked at.
+`parse_cost_model` reads it from a file. Prices are our estimates or the user's, never a vendor's. A field without a move cannot be
+changed, only checked.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 
 
 class Price(NamedTuple):
-    """What work costs, each in points of 0 or more: hours of people, interruption, what may go wrong, money."""
+    """The cost of work in non-negative points: effort, downtime, risk and licence fees."""
 
     effort: int = 0
     downtime: int = 0
@@ -31,14 +31,14 @@ class Price(NamedTuple):
         return Price(*(one * number for one in self))
 
     def each(self, number: int) -> Price:
-        """Return the price for one of so many."""
+        """Return the price per item."""
         return Price(*(round(one / number) for one in self))
 
 
 class Work(NamedTuple):
-    """A kind of work: in words, its price, and what each further release or value on the way adds.
+    """A kind of work: its description, its price, and the surcharge for each further release or value skipped.
 
-    `takes_node_out`: a node on which it is done leaves the cluster for it.
+    `takes_node_out`: the node leaves the cluster during the work.
     """
 
     name: str
@@ -49,11 +49,10 @@ class Work(NamedTuple):
 
 
 class Move(NamedTuple):
-    """How a field can be changed: by which work, in which direction, to which values (all when `None`).
+    """How a field can be changed: by which work, in which direction, and to which values (`None`: all).
 
-    `resets` are the fields that the same work sets anew, so that they can take any value at no further price. `records` is the change of
-    the catalogue that the work is, where it plainly is one. `after` are the fields whose work is done before, where both are done: what a
-    validation run says is true only of what it ran on.
+    `resets` are the fields that the same work resets, so they can take any value at no extra cost. `records` is the matching value of
+    `changes.change`, if any. `after` are the fields that must be changed first: a validation run only covers what it ran on.
     """
 
     field: str
@@ -67,9 +66,9 @@ class Move(NamedTuple):
 
 
 class Rule(NamedTuple):
-    """What goes together whatever a policy says: where `applies` holds, `requires` is not false. `why` names who says so.
+    """A compatibility rule, independent of any policy: where `applies` holds, `requires` must not be false.
 
-    `before`: only on days before this one (ISO).
+    `why` gives the source. With `before` (an ISO date), the rule applies only to earlier dates.
     """
 
     id: str
@@ -80,11 +79,11 @@ class Rule(NamedTuple):
 
 
 class Model(NamedTuple):
-    """Kinds of work, moves by field, how much each part of a price weighs, and what goes together.
+    """The kinds of work, the moves by field, the weights of the price components, and the compatibility rules.
 
-    `given` has the reason why a field cannot be changed, by field. `first` are the fields that say what a deployment is: a plan counts on
-    none of them to turn out somehow. `usual` has, by field, the values that a plan may count on where nobody looked; any other is dearer.
-    `released` has the days from which on a value can be had; `not_yet` are those that no plan counts on, for `on` was not their day.
+    `given` maps unchangeable fields to the reason. `first` are the fields that identify a deployment; a plan never guesses them. `usual`
+    has the values that a plan may assume for an unknown field at no extra cost. `released` has release dates, and `not_yet` the values
+    that were unreleased on the date passed to `on`.
     """
 
     work: Mapping[str, Work]
@@ -100,11 +99,11 @@ class Model(NamedTuple):
     day: str = NO_DAY
 
     def cost(self, price: Price) -> int:
-        """Return a price as one number, which is what plans make small."""
+        """Return the weighted sum of a price, which plans minimise."""
         return sum(one * weight for one, weight in zip(price, self.weights, strict=True))
 
     def on(self, day: str) -> Model:
-        """Return the model of a day (ISO): what is released later cannot be had, and rules of days before it are over."""
+        """Return the model for an ISO date, without later releases and expired rules."""
         later = {field: frozenset(one for one, since in days.items() if since > day) for field, days in self.released.items()}
         return self._replace(day=day, not_yet=later, rules=tuple(one for one in self.rules if not one.before or day < one.before))
 
@@ -113,11 +112,11 @@ class Model(NamedTuple):
         return self.work[LOOK].price
 
     def is_unusual(self, field: str, value: Value | _Absent) -> bool:
-        """Whether a plan that counts on this value of a field that nobody looked at counts on what is unusual."""
+        """Whether this value would be an unusual assumption for an unknown field."""
         return value not in self.usual.get(field, (value,))
 
     def looking(self, field: str, value: Value | _Absent) -> Price:
-        """Return the price of looking at a field and counting on a value."""
+        """Return the price of checking a field and relying on a value."""
         return self.look.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.look
 
     def price(self, move: Move, old: Value | _Absent | None, new: Value | _Absent, far: int | None = None) -> Price:
@@ -130,13 +129,13 @@ LOOK = "look"
 """The kind of work that finds out a fact."""
 
 UNUSUAL = "unusual"
-"""What it costs beside looking to count on a value that is not usual."""
+"""The surcharge for relying on an unusual value."""
 
 
 def steps(field: str, old: Value | _Absent | None, new: Value | _Absent) -> int:
-    """Return how far a value is from another: values of its family on the way, the new one counted; for a number, the difference.
+    """Return the distance between two values: the number of releases within a family, or the difference of two numbers.
 
-    1 where that means nothing; at most `STEPS_MAX`.
+    It is 1 for unrelated values, and at most `STEPS_MAX` for numbers.
     """
     if old is None or old is ABSENT or new is ABSENT or field in LISTINGS:
         return 1
@@ -153,7 +152,7 @@ STEPS_MAX = 10
 
 
 def family(field: str, value: Value | _Absent) -> object:
-    """Return the family of a name that is in an order, as Windows Server or RHEL, `None` of any other value."""
+    """Return the family of an ordered value, such as Windows Server or RHEL, or `None`."""
     kind = FIELDS[field]
     key = kind.order_key(value) if kind.kind == "name" and kind.ordered and value is not ABSENT else None
     return key[0] if isinstance(key, tuple) else None
@@ -161,7 +160,7 @@ def family(field: str, value: Value | _Absent) -> object:
 
 def reaches(move: Move, old: Value | _Absent | None, new: Value | _Absent) -> bool:
     """Return whether a move leads from one value to another."""
-    # To have no transport or no edition escapes every clause about them, and is nothing that anybody can set up.
+    # Having no transport or no edition would evade every clause about them, but cannot be configured.
     if (move.to is not None or new is ABSENT) and new not in (move.to or ()):
         return False
     if not move.later or old is None or old is ABSENT:

@@ -1,12 +1,7 @@
-# What can be changed about a deployment, by which work, and what that costs: the model that `supportable plan` uses by default.
+# The default cost model of `supportable plan`: which fields can be changed, by what kind of work, and at what price.
 #
-# Points are estimates of the makers of this tool, not of any vendor: they only put plans in an order. Your own go into a file for `--cost`
-# (docs/plan.md), which replaces what it names and nothing else. `later`: only to a later value of the same family. `to`: only to these;
-# to `none` only where it is among them.
-# `does`: the step in words; of a field that is yes or no two texts with ` | ` between them.
-# `resets`: what the same work sets anew, so that it can come out with any value at no further price. `takes_node_out`: a node leaves the
-# cluster for such work. `records`: the change of the catalogue that the work is, where it plainly is one. `after`: what is done before, where
-# both are done. A field that is neither below `fields` nor below `given` is only looked at.
+# Points are our estimates, not a vendor's, and only rank plans. Override entries with `--cost FILE`; docs/cost-model.md describes every
+# key. A field that is under neither `fields` nor `given` can only be checked.
 model: default
 weights: {effort: 1, downtime: 2, risk: 3, licence: 1}
 
@@ -35,7 +30,7 @@ work:
   allowed: {says: a change that the user allows, effort: 4, risk: 1}
 
 fields:
-  # the workload
+  # the application
   workload.release:
     work: migration
     later: true
@@ -176,22 +171,22 @@ fields:
   nodes.address_by_dhcp: {work: cluster-setting, to: false, does: "Give the cluster interface a static address"}
   nodes.kernel_module_support: {work: driver, to: [supported], does: "Replace the kernel modules that the vendor does not support"}
   nodes.third_party_live_patch: {work: driver, to: false, does: "Remove third-party live patches"}
-  # what people agree on, and what was changed before
+  # agreements and earlier changes
   changes.validated_by: {work: validation, to: [full-run], does: "Run the validation that the change requires"}
 
-# What a deployment is. Where nobody knows it of the whole or of any item, finding that out comes before any plan; where it is known of some
-# items, no plan counts on another being of another family.
+# The fields that identify a deployment. If one is unknown for every item, the plan asks for it first. If it is known for some items, the
+# others are assumed to be of the same family.
 first: [workload.product, nodes.os.release]
 
-# What a plan may count on where nobody looked; to count on anything else costs what `unusual` says beside looking.
+# The values that a plan may assume for an unknown field. Any other value adds the price of `unusual`.
 usual:
   cluster.transport: [knet, udpu, udp]
   cluster.watchdog_fencing: false
 
-# From which day on a release can be had, in every field that names it: no plan made for an earlier day leads to it. From endoflife.date (products/msexchange, mssqlserver,
-# windows-server, and the Linux distributions, `releaseDate`, commit a70eca337600), a secondary source; Windows Server 2003 R2, 2008
-# and 2008 R2 from Microsoft's life-cycle data (MicrosoftDocs/lifecycle-data-pr.zh-tw, `supportDates`, `start`). A release that is not here
-# counts as released.
+# Release dates, for every field that has the release: a plan for an earlier date never leads to it. From endoflife.date
+# (products/msexchange, mssqlserver, windows-server, and the Linux distributions, `releaseDate`, commit a70eca337600), a secondary source;
+# Windows Server 2003 R2, 2008 and 2008 R2 from Microsoft's life-cycle data (MicrosoftDocs/lifecycle-data-pr.zh-tw, `supportDates`,
+# `start`). An unlisted release counts as released.
 released:
   "2000": "2000-11-29"
   "2003": "2003-09-28"
@@ -291,7 +286,7 @@ given:
   contracts.premier: a plan does not sign contracts
   changes.change: past changes cannot be undone
 
-# What goes together whatever a policy says. A plan breaks none of these; `why` names who says so. `before`: only in plans for days before.
+# Compatibility rules, which no plan breaks. `why` gives the source. With `before`, a rule applies only to plans for earlier dates.
 rules:
   cluster-service-of-windows:
     if: {cluster.service: mscs}

@@ -1,7 +1,6 @@
-"""The price of a piece of work in points -> how long it takes, how long it interrupts, and how risky it is, in words.
+"""Describes a price in points as duration, downtime and risk.
 
-In: a `Price` of one piece of work. Out: a phrase. A point of effort is an hour of work, one of downtime about a quarter of an hour; both
-are estimates of the model's makers, or of the user.
+One point of effort is an hour of work, and one point of downtime about a quarter of an hour. Both are estimates from the cost model.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ def takes(price: Price, *, each: str = "") -> str:
 
 
 def how_long(hours: int) -> str:
-    """Return hours of work as people say them."""
+    """Describe a number of working hours."""
     if hours < HOURS_A_DAY:
         return "about an hour" if hours <= 1 else f"about {hours} hours"
     days = round(hours / HOURS_A_DAY)

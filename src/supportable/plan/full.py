@@ -1,4 +1,4 @@
-"""A plan -> text with every reason: which clauses ask for a step, what it costs, the path step by step, and why nothing cheaper does."""
+"""Renders a plan as detailed text: the rules behind each step, its cost, the rollout, and why there is no cheaper plan."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _ASKED_MAX, _NAMED_MAX = 3, 16
 
 
 def render(planned: Planned, width: int = 80) -> str:
-    """Return the report: the screen that is printed by default, then the reasons."""
+    """Return the default report followed by the details."""
     page = page_of(planned)
     lines = [*screen(planned, width, whole=True).splitlines(), "", "Details"]
     lines += [line for one in page.now for line in filled(f"before: {one}", width, 0, 2)]

@@ -1,8 +1,7 @@
-"""What must come out of slots for a requirement to be out of the way: conditions -> trees of "both" and "either" over single slots.
+"""Translates requirements into goals: and/or trees whose leaves constrain a single slot.
 
-In: a `SearchSpace`. Out: trees, folded: what no choice changes is gone. Search and solver read the same trees, and tests hold both against
-trying everything. What one would get wrong: an unknown condition is neither true nor false, so that it is *not* true is a goal of its own,
-which an unknown slot meets.
+Parts that no choice can change are folded away. The search and the solver read the same trees. Logic is three-valued, so "not true" is a
+different goal from "false": an unknown slot meets the first but not the second.
 """
 
 from __future__ import annotations
@@ -38,14 +37,14 @@ from supportable.verdict.deciding import FactRef
 
 
 class Aim:
-    """That a truth is `truth`, or, where `isnt`, that it is not. There are four, each once."""
+    """A target for a condition: its truth must equal `truth` or, with `isnt`, differ from it. Only four instances exist."""
 
     def __init__(self, truth: Truth, isnt: bool) -> None:
         self.truth, self.isnt = truth, isnt
         self.together = (truth is TRUE) is not isnt
-        """Whether it asks of an "and" what it asks of every part."""
+        """Whether an "and" meets the target only if all its parts do."""
         self.opposite: Aim
-        """What it asks of the part of a "not"."""
+        """The target for the operand of a "not"."""
 
     def fits(self, truth: Truth) -> bool:
         return (truth is self.truth) is not self.isnt
@@ -56,7 +55,7 @@ HOLDS.opposite, FAILS.opposite, HOLDS_NOT.opposite, FAILS_NOT.opposite = FAILS, 
 
 
 class Leaf:
-    """One slot comes to one of these values; `own` and `again` are its cheapest options that do, the latter where it is set anew."""
+    """A slot must take one of these values. `own` is the cheapest direct option, `again` the cheapest after a reset."""
 
     __slots__ = ("again", "fits", "own", "slot")
 
@@ -65,7 +64,7 @@ class Leaf:
 
 
 class Joined:
-    """All of these goals, or, where not `together`, one of them."""
+    """All of these goals if `together`, otherwise at least one."""
 
     __slots__ = ("parts", "together")
 
@@ -75,7 +74,7 @@ class Joined:
 
 Goal = Leaf | Joined
 YES, NO = Joined(True, ()), Joined(False, ())
-"""The goals that are met by any choice, and by none."""
+"""The goals that every choice meets, and that none meets."""
 
 
 def slots_in(goal: Goal) -> Mapping[FactRef, None]:
@@ -86,7 +85,7 @@ def slots_in(goal: Goal) -> Mapping[FactRef, None]:
 
 
 class Goals:
-    """The goals of one space, each made once."""
+    """Builds and caches the goals of one search space."""
 
     def __init__(self, space: SearchSpace) -> None:
         self.space, self.ground = space, space.ground
@@ -107,20 +106,20 @@ class Goals:
         return self._made[number]
 
     def harmless(self, number: int) -> Goal:
-        """Return the goal that a requirement that holds does no harm: it does not apply, or its issuer speaks anyway."""
+        """Return the goal that a requirement does not apply, or that another requirement of its issuer surely does."""
         one = self.ground.requirements[number]
         speaks = self.speaking((one.pack.issuer,))
         self._pack = one.pack
         return _join(False, (self._goal(one.clause.applies, FAILS, None), speaks))
 
     def speaking(self, issuers: tuple[str, ...]) -> Goal:
-        """Return the goal that one of these issuers speaks: a requirement of it surely applies."""
+        """Return the goal that a requirement of one of these issuers surely applies."""
         if issuers not in self._made:
             self._made[issuers] = _join(False, self._applying(issuers))
         return self._made[issuers]
 
     def heard(self) -> Goal:
-        """Return the goal that everybody speaks who must."""
+        """Return the goal that every named issuer, or else any issuer, has a requirement that applies."""
         if not self.ground.named:
             return self.speaking(self.ground.issuers)
         if "heard" not in self._made:
@@ -157,7 +156,7 @@ class Goals:
             case Same(field):
                 return self._same(field, aim)
             case Count(listing, operator, bound):
-                # Nobody adds or removes items for the sake of a number here; more than were found can only be ruled out by looking.
+                # Plans do not add or remove items. Further items can only be ruled out by checking the list.
                 number = len(self.space.listings[listing].items)
                 return self._listed(listing, lambda whole: aim.fits(count_holds(operator, bound, number, whole)))
             case InMatrix(name):
@@ -179,7 +178,7 @@ class Goals:
         return self._leaf(slot, fits, len(fits) == len(states))
 
     def _leaf(self, slot: FactRef, fits: frozenset[Current], any_does: bool) -> Goal:
-        """Return the goal that a slot comes to one of these values."""
+        """Return the goal that a slot takes one of these values."""
         if any_does or not fits:
             return YES if any_does else NO
         key = (slot, fits)
@@ -198,7 +197,7 @@ class Goals:
         return self._leaf(slot, fitting, len(fitting) == len(states))
 
     def _listed(self, listing: str, fits: Callable[[bool], bool]) -> Goal:
-        """Return the goal that a listing is complete, or is not, as fits."""
+        """Return the goal that the completeness of a listing satisfies `fits`."""
         return self._where((listing, None), lambda value: fits(value is not None))
 
     def _items(self, listing: str, part: Condition, aim: Aim, together: bool, neutral: Truth, if_empty: Truth) -> Goal:
@@ -250,12 +249,12 @@ class Goals:
 
 
 def _key(field: str, value: Value | _Absent) -> object:
-    """Return what makes two values of a field the same."""
+    """Return the key by which values of a field are compared."""
     return FIELDS[field].order_key(value) if FIELDS[field].kind == "version" and value is not ABSENT else value
 
 
 def _join(together: bool, goals: Iterable[Goal]) -> Goal:
-    """Return all of these goals, or one of them, without what is met or missed whatever is chosen."""
+    """Return the conjunction or disjunction of goals, with constant parts folded away."""
     neutral, decisive = (YES, NO) if together else (NO, YES)
     found: dict[Goal, None] = {}
     for one in goals:

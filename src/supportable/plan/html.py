@@ -1,7 +1,6 @@
-"""A plan -> one HTML page that stands alone: what to do, in which order with a picture, and why nothing cheaper does.
+"""Renders a plan as a self-contained HTML page.
 
-In: a `Planned`. Out: the page, by the template and the rules of `pages`; the words are those of `plan/words`. What one would get wrong:
-nothing is shown by colour alone, and no style stands in an attribute, because the page's policy allows none.
+Colour is never the only signal. There are no `style` attributes, because the page's content security policy forbids them.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from supportable.plan.said import INSTEAD, said_of
 from supportable.plan.words import MINDING, page_of
 
 FOLDED_AFTER = 12
-"""Steps of one stage."""
+"""A stage with more steps than this is collapsed."""
 
 _TONES = {"undecided": "open"}
 _KINDS = {"first": "find out first", "look": "check first", "change": "change", "choose": "part of another step"}

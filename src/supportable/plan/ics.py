@@ -1,7 +1,7 @@
-"""The deadlines of a plan -> an iCalendar file (RFC 5545), one all-day event a day by which a step must be done.
+"""Renders the deadlines of a plan as all-day events in an iCalendar file (RFC 5545).
 
-In: a `Planned`. Out: the file as text, lines ended by CRLF. What one would get wrong: a calendar program knows an event again
-by its UID, so it is made of the deployment and the day alone; DTSTAMP is the day up to which publications count, never the clock.
+Calendar programs identify an event by its UID, so it depends only on the deployment, the date and the kind of event. DTSTAMP is the
+`--known` date, never the clock.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ class _Day(NamedTuple):
 
 
 def render(planned: Planned) -> str:
-    """Return the calendar; where there is no deadline it holds one journal entry that says so, because a calendar must hold something."""
+    """Return the calendar. Without deadlines it has one journal entry, because a calendar must not be empty."""
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
@@ -44,7 +44,7 @@ def render(planned: Planned) -> str:
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
     calendar.add("x-wr-calname", f"Plan for {said.name}")
-    # A phase says what the steps of the path that are due on the same day come to.
+    # A phase replaces the rollout steps that are due on the same date.
     days = {(one.day, one.kind): one for one in (*_of_path(planned, said), *_of_advice(planned, said))}
     for one in sorted(days.values()):
         event = Event()
@@ -61,7 +61,7 @@ def render(planned: Planned) -> str:
 
 
 def _of_advice(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
-    """Yield what is due now, each later deadline, and the last day of what the plan leads to."""
+    """Yield the work due now, each later deadline, and the date on which the result expires."""
     advice = planned.advice
     assert advice is not None
     for phase, told in zip(advice.phases, said.phases, strict=True):
@@ -80,7 +80,7 @@ def _of_advice(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
 
 
 def _of_path(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
-    """Yield the days by which single steps on the cluster must be done."""
+    """Yield the deadlines of single rollout steps."""
     if planned.path is not None:
         path = path_page(planned.path)
         for one in path.deadlines:

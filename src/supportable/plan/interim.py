@@ -1,4 +1,4 @@
-"""Steps that no clause asks for and a specialist would name: the current minor release, and a rolling upgrade in place of a migration."""
+"""Optional steps that no clause requires: updating the minor release, and a rolling upgrade instead of a migration."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from supportable.plan.steps import Step
 from supportable.policy.products import minor_releases
 
 WORTH_DAYS = 365
-"""A rolling upgrade is offered where it puts the migration off by so many days."""
+"""A rolling upgrade is offered if it postpones the migration by at least this many days."""
 
 
 def minor_update(schedule: Schedule, like: Step) -> Done | None:
-    """Carry out the update of nodes whose minor release gets no fixes any more, to one that does and that no rule is against."""
+    """Update nodes whose minor release no longer gets fixes to one that does and that breaks no rule."""
     planner, answers = schedule.planner, schedule.answers
     nodes = [node.name for node in planner.space.deployment.listing("nodes").items]
     behind = {name: found for name in nodes if (found := list(_current_minors(schedule.facts([name]), answers)))}
@@ -37,7 +37,7 @@ def minor_update(schedule: Schedule, like: Step) -> Done | None:
 
 
 def _current_minors(node: Known, answers: After) -> Iterator[int]:
-    """Yield the later minor releases that are out and get fixes, the newest first; none while the node's own gets them."""
+    """Yield the later minor releases that are available and get fixes, newest first; none if the node's own still gets them."""
     minors, now = minor_releases(family_of(node.get(SYSTEM))), node.get(MINOR)
     if minors is None or not isinstance(now, int):
         return
@@ -57,7 +57,7 @@ def _current_minors(node: Known, answers: After) -> Iterator[int]:
 
 
 def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Done, ...]:
-    """Return the upgrades in place that put off the migration of a step, where they can be done by its day; nothing otherwise."""
+    """Return the in-place upgrades that postpone a migration step, if they can be completed by its deadline."""
     today = schedule.answers.as_of
     found: list[Done] = []
     for release in releases_between(SYSTEM, schedule.facts(step.items), step.values[0]):

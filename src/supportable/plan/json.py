@@ -1,6 +1,6 @@
-"""A plan -> JSON: the same as the text, with values and points as they are.
+"""Renders a plan as JSON, valid against `schema.json`.
 
-In: a `Planned`. Out: JSON text, valid by `schemas/plan.json`; the number at the end of `schema` changes when a reader must.
+The number at the end of `SCHEMA` changes with every incompatible change.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Values and clauses -> the trees that JSON reports of plans and paths share."""
+"""JSON forms of values and clauses, shared by the reports of plans and rollouts."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ Json = dict[str, object]
 
 
 def requirement(one: Requirement | Finding) -> Json:
-    """Return a clause with its words and its place, or a rule of the model."""
+    """Return a clause with its quotation and location, or a rule of the cost model."""
     if not one.clause.citation.document:
         return {"rule": one.clause.id, "says": one.clause.says}
     place = cited(one.clause, one.pack)
@@ -26,5 +26,5 @@ def requirement(one: Requirement | Finding) -> Json:
 
 
 def value(one: Value | _Absent) -> object:
-    """Return a value; null where it is known that there is none."""
+    """Return a value, or null if it is known to be absent."""
     return None if one is ABSENT else one

@@ -1,7 +1,7 @@
-"""Packs on a later day -> what a plan has to meet besides, so that what it leads to still holds then.
+"""Finds the additional requirements that a plan must meet to stay supported on a later date.
 
-In: the packs of the day of a plan and those of a later day. Out: packs of the clauses that read otherwise then. What one would get wrong: a
-clause can change by a row of its table, or because another one that it yields to came or went; both show in what was selected for the day.
+A clause can change through a row of its table, or because a clause that it yields to starts or ends. Comparing the packs as selected for
+each date detects both.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from supportable.policy.clauses import Clause, Pack, matrices_read
 from supportable.policy.compile import Compiled, compile_pack
 
 LATER = "@"
-"""Stands in the id of a pack before the later day that it is of."""
+"""Separates a pack's id from the later date that it was selected for."""
 
 
 def later_packs(
@@ -23,9 +23,9 @@ def later_packs(
     only: Collection[str] | None = None,
     without: Collection[str] = (),
 ) -> Iterator[Compiled]:
-    """Yield the packs of a later day with the requirements that read otherwise than now: all, `only` some, or all `without` some."""
+    """Yield the packs of a later date, reduced to the requirements that differ from today's and filtered by `only` and `without`."""
     before = {one.pack.id: one.pack for one in now}
-    # What was bought ends, too: the offers of the later day come along, with what they lift.
+    # Extended support also ends, so include the later date's offers and the requirements that they lift.
     lifted = {name for one in now for clause in one.pack.clauses if clause.offer for name in clause.offer.lifts}
     for one in then:
         changed = (clause for clause in _changed(before[one.pack.id], one.pack, lifted) if clause.id not in without)
@@ -46,10 +46,10 @@ def _changed(before: Pack, after: Pack, lifted: Collection[str]) -> Iterator[Cla
 
 
 def is_later(pack: Pack) -> bool:
-    """Whether a pack is one of a later day."""
+    """Whether a pack was selected for a later date."""
     return LATER in pack.id
 
 
 def day_of(pack: Pack) -> str:
-    """Return the later day that a pack is of; empty for one of today."""
+    """Return the later date that a pack was selected for; empty for today's packs."""
     return pack.id.partition(LATER)[2]

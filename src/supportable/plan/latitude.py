@@ -1,4 +1,4 @@
-"""What a plan leaves as it is, what it does not leave to chance, and which numbers belong to one release alone."""
+"""Exceptions to the normal search: requirements that may stay unmet, and slots with assumed values."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from supportable.verdict.deciding import FactRef
 
 
 class Latitude(NamedTuple):
-    """What a plan leaves as it is, and what it does not leave to chance.
+    """Exceptions to the normal search.
 
-    `open`: requirements that may stay unknown, for no work answers what a document leaves open; `lifted`: those that fail no more, for what
-    lifts them was bought. `usual` has the slots that hold what is ordinary and nobody said, each with what else is ordinary there: they may
-    come to that at no price. `doubted` are unknown slots that are brought to one of these values, not looked at.
+    `open`: requirements that may stay unknown, because no change can answer what a document leaves open. `lifted`: requirements waived
+    by extended support. `usual`: slots with an assumed value, and the other usual values that they may take at no cost. `doubted`:
+    unknown slots that the plan sets to one of these values instead of checking them.
     """
 
     open: frozenset[int] = frozenset()
@@ -29,4 +29,4 @@ OF_A_RELEASE = frozenset(
     for whose in ("workload", "nodes.os")
     for what in ("service_pack", "cumulative_update", "update_rollup", "minor_release", "build", "version")
 )
-"""Numbers that say nothing of another release than their own."""
+"""Fields whose numbers are meaningful only within one release."""

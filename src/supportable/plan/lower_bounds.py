@@ -1,7 +1,6 @@
-"""How cheaply a goal could be met: a bound from below, and the slot to begin with.
+"""Computes a lower bound on the cost of meeting a goal, and the slot to branch on first.
 
-In: a goal, and a state of a plan (what slots hold, which are settled). Out: `Repair`. What one would get wrong: costs are added up only
-where they cannot be of the same slot, so the bound may be less than any real change costs, but never more.
+Costs are added only if they concern different slots, so the bound never exceeds the real cost.
 """
 
 from __future__ import annotations
@@ -15,13 +14,13 @@ from supportable.plan.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
 
 NEVER = 1 << 60
-"""The cost of what cannot be."""
+"""The cost of an impossible goal."""
 
 
 class Repair(NamedTuple):
-    """At least this cost; the slot to settle first, `None` where nothing is to be done or nothing helps; and the value that may help.
+    """A lower bound, the slot to decide first (`None` if the goal is met or impossible), and a promising value.
 
-    `slots` are those whose cost it is, as bits: the cost of what else is to be done adds to it where the slots are others.
+    `slots` is a bit set of the slots that the cost concerns. Bounds with disjoint sets can be added.
     """
 
     cost: int
@@ -34,7 +33,7 @@ DONE, IMPOSSIBLE = Repair(0, None), Repair(NEVER, None)
 
 
 class State:
-    """What a plan has settled so far: what slots hold, which are settled, which are set anew, and what was paid for already of each."""
+    """A partial plan: the values of slots, which are decided, which are reset, and the cost already attributed to each."""
 
     __slots__ = ("held", "reset", "settled", "used")
 
@@ -51,7 +50,7 @@ class Bounds:
         self._bits: dict[FactRef, int] = {}
         self._slots: list[FactRef] = []
         self.asked = 0
-        """How many goals were asked about, which is how much work was done."""
+        """The number of goals evaluated, as a measure of work done."""
 
     def slots(self, bits: int) -> Iterable[FactRef]:
         """Return the slots that bits stand for."""
@@ -61,18 +60,18 @@ class Bounds:
             bits ^= low
 
     def ask(self, goal: Goal, state: State) -> Repair:
-        """Return how the goal could be met."""
+        """Return the lower bound for a goal in a state."""
         self.asked += 1
         if isinstance(goal, Leaf):
             slot = goal.slot
             value = state.held[slot] if slot in state.held else None if slot in state.reset else self.space.held_now(slot)
             return DONE if value in goal.fits else self._settling(goal, state)
-        # Lazily, for one part often decides.
+        # Lazy, because one part often decides.
         ways = (self.ask(part, state) for part in goal.parts)
         return _together(ways) if goal.together else _either(ways)
 
     def _settling(self, goal: Leaf, state: State) -> Repair:
-        """Return what settling a slot costs at least: what it can become by its own work, and where other work sets it anew."""
+        """Return the lowest cost of a slot: by changing it directly, or through work that resets it."""
         slot, own, again = goal.slot, goal.own, goal.again
         if slot in state.settled:
             return IMPOSSIBLE
@@ -100,7 +99,7 @@ class Bounds:
 
 
 def _either(ways: Iterable[Repair]) -> Repair:
-    """Return the bound for one of these: what the cheapest costs, of the slots of all of them."""
+    """Return the bound for a disjunction: the cheapest cost, with the slots of all parts."""
     best, slots = IMPOSSIBLE, 0
     for one in ways:
         if one is DONE:
@@ -112,7 +111,7 @@ def _either(ways: Iterable[Repair]) -> Repair:
 
 
 def _together(ways: Iterable[Repair]) -> Repair:
-    """Return the bound for all of these: the sum over those that share no slot, dearest first."""
+    """Return the bound for a conjunction: the sum over parts that share no slot, most expensive first."""
     wanted = []
     for one in ways:
         if one.cost == NEVER:

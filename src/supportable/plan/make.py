@@ -1,6 +1,6 @@
-"""The use case of a plan: evidence, packs and a model of changes -> the cheapest way to a level, or why there is none, in a format.
+"""The entry point for planning: finds the cheapest plan for some evidence, or the reason why there is none, and renders it.
 
-In: paths, a level, and what the user keeps, allows and pays. Out: a `Planned`, and texts. Waivers among the evidence count, as in `check`.
+Waivers in the evidence count as they do in `check`.
 """
 
 from __future__ import annotations
@@ -51,18 +51,18 @@ from supportable.verdict.judge import Judgement, judge
 from supportable.verdict.waivers import WaiverStatus, status_of, waive
 
 YEARS, LONGER = 3, (6, 4)
-"""So many years what a plan leads to is to last, where nobody names a day; and how long it may last where that costs hardly more."""
+"""The default lifetime of a plan in years, and the longer ones that are preferred if they cost little more."""
 
 FORMATS = ("text", "json", "markdown", "html", "mermaid", "ics")
 
 
 class Request(NamedTuple):
-    """What a user asks of a plan: the level, for which issuers (all that speak where none is named), and within which bounds.
+    """The user's request: the target level, the issuers (empty: all whose rules apply) and the constraints.
 
-    `until`: the last day on which what the plan leads to is to be at the level; without it three years on. `reasons`: say why nothing
-    cheaper does, and what costs as little, which takes longer than the plan. `want`: values that fields must come to, whatever the level.
-    `certain`: leave nothing to chance that is often not as usual. `path`: the order of the steps, too, with so many nodes out at a time at
-    most.
+    `until`: the date until which the result must stay at the level; by default in three years. `reasons`: also find alternatives and
+    explain why there is no cheaper plan, which takes longer than the plan itself. `want`: values that fields must take at any level.
+    `certain`: add steps for settings whose assumed values are often wrong. `path`: also order the steps, with at most `out_at_once`
+    nodes offline.
     """
 
     level: Level = Level.FULL
@@ -79,7 +79,7 @@ class Request(NamedTuple):
 
 
 def plan(paths: Sequence[Path | str] | Reading, wish: Request, question: Question, say: Callable[[str], None] | None = None) -> Planned:
-    """Plan for evidence, which is read unless it was; `say` is told what goes on, for whoever waits."""
+    """Plan for evidence, given as paths or already read. `say` receives progress messages."""
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     deployment = reading.deployment
     planning = Planning(wish, question, waivers=reading.waivers, name=deployment.name, topics=topics_of(deployment), about=deployment)
@@ -87,11 +87,11 @@ def plan(paths: Sequence[Path | str] | Reading, wish: Request, question: Questio
 
 
 def _quietly(_: str) -> None:
-    """Say nothing."""
+    """Ignore a progress message."""
 
 
 class Planning:
-    """Plans for one deployment after another by the same request; what depends on the packs alone is worked out once."""
+    """Plans for many deployments with one request, computing what depends only on the packs once."""
 
     def __init__(
         self,
@@ -103,9 +103,9 @@ class Planning:
         topics: Collection[str] = (),
         about: Deployment | None = None,
     ) -> None:
-        """`waivers` are those of the deployment of that `name`; `topics` are all that any of the deployments states.
+        """`waivers` belong to the deployment called `name`. `topics` are those stated by any of the deployments.
 
-        Where all plans are `about` one deployment, the packs of issuers that are not involved stay closed.
+        If all plans are `about` one deployment, the packs of uninvolved issuers are not loaded.
         """
         self.topics = topics
         self.wish, self.question, self._waivers, self._name = wish, question, waivers, name
@@ -148,19 +148,19 @@ class Planning:
     def plan(
         self, known: Deployment, *, say: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
     ) -> Planned:
-        """Return the plan for one deployment; `among_many`, an issuer that was named need not have a say about each.
+        """Return the plan for one deployment. With `among_many`, a named issuer need not apply to every deployment.
 
-        `before` is the answer for the deployment as it is, where a fleet has it already.
+        `before` is the current answer, if a fleet has already computed it.
         """
         wish, question, model = self.wish, self.question, self.model
         read = with_lasting_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._waivers_on(question.as_of)
         judgement = Judgement(known, judge(read, self.asked, waivers), question.as_of, question.known, waivers=waivers)
-        # As in the answer, a machine that nobody named stands for every node.
+        # As in the answer, an unnamed placeholder machine represents every node.
         deployment = with_unnamed(read)[0]
         memory = self._shared_on(question.as_of, brief=among_many).memory
         footing = footing_of(judgement._replace(deployment=deployment), model, wish.want, wish.certain, memory=memory)
-        # Who lets plans count on anything asks everybody who may have a say.
+        # If the model lets plans guess the identifying fields, any issuer may turn out to be involved.
         first = footing.first if model.first else ()
         named = () if among_many else wish.issuers
         involved = named or (footing.ground.involved if first == footing.first else tuple({one.pack.issuer: None for one in self.asked}))
@@ -188,7 +188,7 @@ class Planning:
         path = None
         if wish.path and way is not None:
             say("ordering the steps")
-            # What has time until a later day is put in order by the plan that is made then.
+            # Work that is due later is ordered by the plan that is made then.
             chosen = advice.leading.choice if advice.leading is not None else way.choice
             due = {slot: value for slot, value in chosen.items() if slot[0] != MINOR or slot in way.choice}
             small = [one.field for one in takewhile(lambda one: one.field not in LARGE, advice.first)]
@@ -208,7 +208,7 @@ class Planning:
 
 
 def years_after(day: str, years: int) -> str:
-    """Return the same day some years later; the last of February counts as the 28th.
+    """Return the same date some years later; 29 February becomes the 28th.
 
     >>> years_after("2024-02-29", 3)
     '2027-02-28'
@@ -224,7 +224,7 @@ def _check_issuers(named: Iterable[str], known: Iterable[str]) -> None:
 
 
 def _check_conflicts(judgement: Judgement, fields: Iterable[str]) -> None:
-    """Refuse evidence that contradicts itself about a fact that a plan would be built on."""
+    """Raise an error if the sources disagree about a fact that the plan depends on."""
     for name, reason in _disputed(judgement.deployment, fields):
         message = f"cannot plan because of a contradiction: `{name[0]}`{name[1]} is unknown, since {reason}"
         error = ContradictionError(message, None, f"decide which source is right; `supportable facts --why {name[0]} PATH` shows both")
@@ -233,7 +233,7 @@ def _check_conflicts(judgement: Judgement, fields: Iterable[str]) -> None:
 
 
 def _disputed(deployment: Deployment, fields: Iterable[str]) -> Iterator[tuple[tuple[str, str], str]]:
-    """Yield each field, with of which item, and each listing, about which sources disagree, and what they say."""
+    """Yield each disputed field (with its item) and listing, with the reason."""
     listings: dict[str, None] = {}
     for field in fields:
         listing = FIELDS[field].listing
@@ -246,16 +246,16 @@ def _disputed(deployment: Deployment, fields: Iterable[str]) -> Iterator[tuple[t
 
 
 def render(planned: Planned, form: str, width: int = 80, full: bool = False) -> str:
-    """Return a plan in one of `FORMATS`; text and Mermaid have what to do, and with `full` every reason."""
+    """Render a plan in one of `FORMATS`. `full` adds the details to text and Mermaid."""
     name = ({"text": "full"} if full else {"mermaid": "chart"}).get(form, form)
     module = import_module(f"supportable.plan.{name}")
     return str(module.render(planned, width) if form == "text" else module.render(planned))
 
 
 def load_model(own: Path | None, day: str = NO_DAY) -> Model:
-    """Return the model of changes that ships, under the one of a file, on a day (where none is given, everything is released).
+    """Return the default cost model, overridden by the file `own`, for a date. Without a date, everything counts as released.
 
-    Raise `CostFileError` with every problem of the file.
+    Raise `CostFileError` with every problem in the file.
     """
     model = kept("cost-model", ("plan", "policy", "facts"), [vocabulary.digest for vocabulary in (*SHIPPED, *ADDED)], _shipped_model)
     if own is None:
@@ -289,7 +289,7 @@ def _parsed(text: str | bytes, name: str, under: Model) -> Model:
 
 
 def planner_for(space: SearchSpace) -> Planner:
-    """Return a planner that hands over to a solver where one is installed (the extra `plan`); without it the search answers alone."""
+    """Return a planner that falls back on the MaxSAT solver if the extra `plan` is installed."""
     from supportable.plan import maxsat
     from supportable.plan.search import Planner
 

@@ -1,6 +1,6 @@
-"""A plan -> GitHub Markdown: what the text says, in the same order, with steps to tick off, for a change request, an issue or a wiki.
+"""Renders a plan as GitHub Markdown with check boxes, for a change request, an issue or a wiki.
 
-In: a `Planned`. Out: Markdown whose words cannot become markup, by the rules of `markdown`.
+All text is escaped, so that it cannot become markup.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from supportable.report.markdown import code, prose
 
 
 def render(planned: Planned) -> str:
-    """Return the report: what to do, as the text has it, then the reasons."""
+    """Return the report: the steps, then the details."""
     page, said = page_of(planned), said_of(planned)
     lines = [f"# {prose(page.name)}", "", f"**{prose(said.headline)}**", "", f"{prose(sentence(page.asked))}."]
     lines += ["", prose(said.answer)] if said.answer else []

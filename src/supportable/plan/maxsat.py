@@ -1,9 +1,8 @@
-"""The cheapest plan by MaxSAT: what `Planner.cheapest` searches for, as clauses for RC2 (Ignatiev, Morgado, Marques-Silva 2019).
+"""Finds the cheapest plan with the MaxSAT solver RC2 (Ignatiev, Morgado, Marques-Silva 2019). Results are always proven.
 
-In: a `Planner`. Out: `Found`, always proven, and all that cost as little. Each slot is in exactly one state: as it is now, at one of its
-options, or unknown; the goals of `plan/goals` are "and" and "or" of states. Only requirements that some cheapest choice so far leaves in
-the way are written down: what is cheapest for a part of them and breaks no other is cheapest for all. What one would get wrong: a goal is
-written one way only ("if this literal, then that"), so no goal is ever negated.
+Each slot is in exactly one state: unchanged, one of its options, or unknown. Goals are and/or trees over states. Requirements are
+encoded lazily, only once a cheapest choice violates them: a choice that is cheapest for a subset and violates no other is cheapest
+overall. Goals are encoded as one-way implications (literal implies goal), so a goal's literal must never be negated.
 """
 
 from __future__ import annotations
@@ -26,11 +25,11 @@ YES, NO = 1, -1
 """The literal that always holds, and its opposite."""
 
 PAIRS_MAX = 6
-"""Up to how many states "at most one" is written pair by pair."""
+"""Up to this many states, "at most one" is encoded pairwise."""
 
 
 def installed() -> bool:
-    """Whether python-sat, of the extra `plan`, is there."""
+    """Whether python-sat, from the extra `plan`, is installed."""
     return find_spec("pysat") is not None
 
 
@@ -53,7 +52,7 @@ def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None 
 
 
 def others(planner: Planner, first: Found, limit: int) -> tuple[tuple[Choice, ...], bool]:
-    """Return further choices that cost as little as the first, at most `limit`, and whether there are no more."""
+    """Return up to `limit` other choices with the same cost as the first, and whether that is all of them."""
     assert first.choice is not None
     plans = {work_of(planner, first.choice): first.choice}
     formula = _Formula(planner)
@@ -76,17 +75,17 @@ def others(planner: Planner, first: Found, limit: int) -> tuple[tuple[Choice, ..
 
 
 class _State(NamedTuple):
-    """A state that a slot can be in: the literal that says so, and the value, `None` where it is unknown."""
+    """A possible state of a slot: its literal and its value (`None`: unknown)."""
 
     literal: int
     value: Current
 
 
 class _Formula:
-    """Clauses in the making, and the solver that holds them."""
+    """The formula built so far, and its solver."""
 
     def __init__(self, planner: Planner) -> None:
-        # Imported here because only who asks for a plan that the search does not find pays for it.
+        # Imported here because most plans never need the solver.
         from pysat.formula import WCNF
 
         self.planner, self.space = planner, planner.space
@@ -110,7 +109,7 @@ class _Formula:
             self._solver.delete()
 
     def cheapest(self) -> dict[FactRef, Anything] | None:
-        """Return a cheapest choice for what is written down so far, `None` where there is none."""
+        """Return a cheapest choice for the formula so far, or `None`."""
         if self._solver is None and self._formula.hard == [[YES]]:
             return {}
         model = self._started().compute()
@@ -120,7 +119,7 @@ class _Formula:
         return dict(chosen)
 
     def _started(self) -> Anything:
-        """Return the solver, which gets what is written down before it starts at once: clause by clause takes ten times as long."""
+        """Return the solver. It gets the initial formula in one call, which is ten times faster than clause by clause."""
         if self._solver is None:
             from pysat.examples.rc2 import RC2
 
@@ -128,7 +127,7 @@ class _Formula:
         return self._solver
 
     def add(self, numbers: Iterable[int]) -> None:
-        """Write down the requirements with these numbers, all of them in the way of the last choice."""
+        """Encode the requirements with these numbers, which the last choice violates."""
         goals = self.planner.goals
         for number in numbers:
             if number == NOBODY_SPEAKS:
@@ -136,22 +135,22 @@ class _Formula:
             elif number not in self._written:
                 goal = goals.requirement(number)
             else:
-                # It holds, and is in the way still: nobody knows whether it applies, and its issuer does not speak.
+                # Already encoded but still unmet: it may or may not apply, and no other requirement of its issuer surely does.
                 goal = goals.harmless(number)
             self._written.add(number)
             self._hard(self._literal(goal))
 
     def leave_out(self, work: Iterable[tuple[FactRef, Value | _Absent]]) -> None:
-        """Write down that some of this work is not done."""
+        """Exclude the choices that contain all of this work."""
         literals = []
-        # Slots get their numbers when they are first named, and the solver's choice among equals follows the numbers.
+        # Slots are numbered on first use and the solver breaks ties by number, so sort for a stable result.
         for slot, value in sorted(work, key=str):
             states = self._of(slot)
             literals += [self._own[slot]] if value is LOOKED else [one.literal for one in states[1:] if one.value == value][:1]
         self._hard(*(-one for one in literals))
 
     def _literal(self, goal: Goal) -> int:
-        """Return a literal from which it follows that the goal is met."""
+        """Return a literal that implies the goal."""
         if goal not in self._literals:
             if isinstance(goal, Leaf):
                 literals = [one.literal for one in self._of(goal.slot) if one.value in goal.fits]
@@ -160,7 +159,7 @@ class _Formula:
                 self._literals[goal] = self._join(goal.together, [self._literal(part) for part in goal.parts])
         return self._literals[goal]
 
-    # States of slots, what they cost, and what sets a slot anew.
+    # The states of slots, their costs, and resets.
 
     def _of(self, slot: FactRef) -> tuple[_State, ...]:
         """Return the states of a slot, of which it is in exactly one."""
@@ -194,7 +193,7 @@ class _Formula:
         return states
 
     def _price(self, priced: Sequence[tuple[int, int]]) -> None:
-        """Make literals cost something: one soft clause for each step from one price to the next."""
+        """Attach costs to literals, with one soft clause for each increment between prices."""
         steps: dict[int, int] = {}
         before = 0
         for cost in sorted({cost for _, cost in priced if cost}):
@@ -223,7 +222,7 @@ class _Formula:
             before = so_far
 
     def _either(self, literals: Sequence[int]) -> int:
-        """Return a literal that holds just where one of these does."""
+        """Return a literal that is true if and only if one of these is."""
         either = self._new()
         self._hard(-either, *literals)
         for one in literals:
@@ -231,7 +230,7 @@ class _Formula:
         return either
 
     def _join(self, together: bool, literals: Iterable[int]) -> int:
-        """Return a literal from which all of these follow, or at least one of them."""
+        """Return a literal that implies all of these if `together`, otherwise at least one."""
         neutral, decisive = (YES, NO) if together else (NO, YES)
         found = frozenset(literals) - {neutral}
         if decisive in found:
@@ -254,5 +253,5 @@ class _Formula:
             self._write([one for one in literals if one != NO] or [NO])
 
     def _write(self, clause: list[int], weight: int | None = None) -> None:
-        """Write a clause down; one with a weight may be broken, at that cost."""
+        """Add a clause. A clause with a weight may be violated at that cost."""
         (self._formula.append if self._solver is None else self._solver.add_clause)(clause, weight)

@@ -1,7 +1,7 @@
-"""A plan -> a Mermaid flowchart with every reason: from the deployment as it is over looks and changes to what it is afterwards.
+"""Renders a plan in detail as a Mermaid flowchart, from the current deployment through checks and changes to the result.
 
-In: a `Planned`. Out: text for any page that draws Mermaid. A look is a decision, with what happens if it turns out otherwise. What one
-would get wrong: identifiers are numbers of ours; whatever evidence or a document says stands in labels, escaped (`mermaid`).
+A check is drawn as a decision, with a branch for an unexpected value. Node ids are generated; text from evidence or documents appears
+only in escaped labels.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ def _lines(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
 
 
 def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Iterator[str]:
-    """Yield what is done in the order in which it is told; on a path, what is looked at and then the stages."""
+    """Yield the steps in order; for a rollout, the checks and then the stages."""
     first = page.ways[0]
     steps = [one for one in first.steps if path is None or one.kind == "look"]
     before, arrow = "now", "-->"
@@ -71,7 +71,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
             before = f"walk{number}"
         for phase in later:
             name = f"later{phase.steps[0].number}"
-            # The path ends where these begin.
+            # The rollout ends where the later phases begin.
             until_then = [path.until] if path.until and phase is later[0] else []
             yield f"{name}[{label([*until_then, phase.title, *(f'{one.title}: {one.takes}' for one in phase.steps)])}]"
             yield f"{before} --> {name}"

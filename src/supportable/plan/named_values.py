@@ -1,7 +1,6 @@
-"""Values in a file of prices, as people write them -> the same tree with identifiers.
+"""Translates display names in a cost model file, such as `RHEL 9`, into identifiers such as `rhel-9`.
 
-In: a tree with places. Out: the tree, where `rhel-9` stands for `RHEL 9` below a field that takes it. A value that is an identifier already
-stays as it is, and what nobody understands is left for the parser, which names it.
+Identifiers are kept. Unrecognised text is left for the parser to report.
 """
 
 from __future__ import annotations
@@ -13,7 +12,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
 def with_identifiers(node: Node, field: str | None = None) -> Node:
-    """Return a tree of conditions or values with identifiers in place of names; `field` is what its values belong to."""
+    """Return the tree with identifiers in place of names. `field` is the field that its values belong to."""
     match node:
         case Table(pairs, place):
             return Table([(key, with_identifiers(value, key.text if key.text in FIELDS else field)) for key, value in pairs], place)

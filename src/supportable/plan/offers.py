@@ -1,6 +1,6 @@
-"""A deployment and a day -> the support that can be bought for what has ended by then: for what, what it covers, and until when.
+"""Finds the extended support that can be bought for expired products: what it covers, and until when.
 
-What one would get wrong: an offer is for one product; whatever else is the matter stays.
+An offer applies to one product only; other problems remain.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ _PACK = "nodes.os.service_pack"
 
 
 class Offer(NamedTuple):
-    """Support that can be bought for a `product` that has ended or ends by `ends`: its name, of whom, what it covers, and its last day.
+    """Extended support for a `product` whose support has ended (`ends` is `None`) or ends on `ends`.
 
-    `ends` is `None` for what has ended, `until` where no document names a day; `covers` is empty where none says it. `bought`: it runs.
+    `until` is `None` and `covers` is empty if no document gives them. `bought`: the customer already has it.
     """
 
     name: str
@@ -37,9 +37,9 @@ class Offer(NamedTuple):
 
 
 def offers_of(answers: After, *, ends: str | None = None) -> Iterator[Offer]:
-    """Yield what can be bought, or was, for what has ended on the day of these answers."""
+    """Yield the offers, bought or not, for products that have expired on the date of these answers."""
     known, nodes = answers.known, answers.known.listing("nodes")
-    # Nothing is offered for the sake of a further node that nobody named.
+    # Do not make offers for nodes that may exist but were not listed.
     known = known._replace(listings={**known.listings, "nodes": nodes._replace(complete=True)}) if nodes.items else known
     failures = answers.failures()
     ended = {failure.judged.clause.id for failure in failures if not failure.bought}
@@ -51,7 +51,7 @@ def offers_of(answers: After, *, ends: str | None = None) -> Iterator[Offer]:
             if codes[at] == NOT_APPLICABLE or not (having or ended.intersection(offer.lifts)):
                 continue
             rows = list(rows_asked(clause.applies, {one.id: one for one in compiled.pack.matrices}, known))
-            # Of nodes with different releases, only some may have something on sale on this day.
+            # If nodes run different releases, an offer may be on sale for only some of them.
             served = {node for _, row, node in rows if row.dates.begun_by(answers.as_of) and not row.dates.over_by(answers.as_of)}
             rows = [(table, row, node) for table, row, node in rows if node in served]
             yield Offer(
@@ -67,7 +67,7 @@ def offers_of(answers: After, *, ends: str | None = None) -> Iterator[Offer]:
 
 
 def _product(known: Deployment, field: str, nodes: Collection[str | None]) -> str:
-    """Return the oldest release that runs on these nodes, or on any where none is named."""
+    """Return the oldest release on these nodes, or on all nodes if none matches."""
     items = known.listing("nodes").items
     around = (known.values, *(one.values for one in [one for one in items if one.name in nodes] or items))
     name = joined(names_of(field, [one[field] for one in around if field in one])[:1])
@@ -76,5 +76,5 @@ def _product(known: Deployment, field: str, nodes: Collection[str | None]) -> st
 
 
 def _covers(clause: Clause) -> str:
-    """Return what a clause says beside that it is on sale, and beside how our verdicts treat it."""
+    """Return a clause's text without the sentences about being on sale or about verdicts."""
     return " ".join(one for one in re.split(r"(?<=\.) ", clause.says) if not re.search("verdict|(is|are) sold|can be had", one))

@@ -1,7 +1,6 @@
-"""A written model of changes -> `Model`, over another one, and every problem found.
+"""Parses a cost model file on top of a base model, collecting every problem.
 
-In: trees with places. Out: values; what cannot be read is left out and is a problem, so that reading goes on. What one would get wrong:
-what a user's file says of one kind of work or one field replaces what the model under it says of that one, and nothing else.
+Invalid entries are reported and skipped. An entry for a kind of work or a field replaces only that entry of the base model.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ _FIELDS_HINT = "All fields: `supportable facts --fields`"
 
 
 def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
-    """Return the model that a tree writes, over the one under it."""
+    """Return the base model `under`, overridden by the entries of a tree."""
     if not isinstance(tree, Table):
         problems.say("a cost model must be a mapping", tree.place, "start with `model: NAME`; `docs/plan.md` has an example")
         return under
@@ -68,7 +67,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
 
 
 def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[Value, str]]:
-    """Return the days of releases, by every field that has the release among its values in order, over those of another model."""
+    """Return the release dates on top of the base model's, for every ordered field that has the release."""
     found = {field: dict(days) for field, days in under.released.items()}
     for value, day in _pairs(tree, "released", problems):
         fields = [one.name for one in FIELDS.values() if one.ordered and value.text in one.values]
@@ -98,7 +97,7 @@ def _usual(tree: Table, problems: Problems) -> dict[str, tuple[Value | _Absent, 
 
 
 def _no_circles(tree: Table, moves: dict[str, Move], problems: Problems) -> None:
-    """Refuse work that sets anew, over other work or at once, the field that it changes: no order would say which counts."""
+    """Report cycles in `resets`: in a cycle, no order determines a field's final value."""
     for key, _ in _pairs(tree, "fields", problems):
         reached, waiting = set[str](), [key.text]
         while waiting:

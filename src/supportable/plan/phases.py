@@ -1,7 +1,7 @@
-"""The steps of a way -> which are due now, which by a later day, and in which order.
+"""Groups the steps of a plan into phases by deadline, and orders them.
 
-In: a choice with its steps and planner. Out: `DueWork`, by day. What fails today is fixed first, also
-where a later change would do away with it; and a setting that only the new release asks for would break the old cluster.
+Current failures are fixed first, even if a later change would remove them. A setting that only the new release needs is made on the new
+cluster, because it could break the old one.
 """
 
 from __future__ import annotations
@@ -21,14 +21,14 @@ from supportable.verdict.deciding import FactRef
 
 TOPOLOGY, VALIDATION = "workload.topology", "cluster.validation"
 LARGE = (SYSTEM, SERVICE, RELEASE)
-"""The large pieces of work; what is below comes first."""
+"""The fields whose change is a migration, lowest layer first."""
 
 SOON_DAYS = 365
-"""Where product and system are both due within so many days, they are replaced in one move."""
+"""If the application and the operating system are both due within this many days, they are replaced in one migration."""
 
 
 class DueWork(NamedTuple):
-    """Steps in their order, their last day (`None`: now), and what ends on it."""
+    """Ordered steps, their deadline (`None`: now), and what ends on it."""
 
     by: str | None
     because: str
@@ -36,7 +36,7 @@ class DueWork(NamedTuple):
 
 
 def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers: After, bought: Sequence[Offer]) -> list[DueWork]:
-    """Return the steps by the day on which what each does away with ends, or the support that was `bought` for it."""
+    """Group steps by the end of support of what they replace, or by the end of the extended support `bought` for it."""
     today = _due_now(planner, choice, work)
     later = [one for one in work if one not in today]
     ends = [
@@ -45,7 +45,7 @@ def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers
         for step in later
     ]
     large = [end for step, end in zip(later, ends, strict=True) if step.field in LARGE]
-    # What has no end of its own is asked for by the large work, and that is due with the first of its ends.
+    # Steps without their own deadline belong to the migration, which is due on the earliest of its deadlines.
     first = min(filter(None, large), default=None) or min(filter(None, ends), default=None)
     if first is None and later:
         last = answers.answer(planner, part_of(planner, choice, today))
@@ -64,13 +64,13 @@ def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers
 
 
 def _put_off(step: Step, bought: Iterable[Offer]) -> tuple[str, str] | None:
-    """Return the last day of what was bought for the release that a step does away with."""
+    """Return the end of the extended support bought for the release that a step replaces."""
     lifting = (one for one in bought if any(asked.clause.id in one.lifts for asked in step.needed))
     return next(((one.until, f"extended support for {one.product} ends") for one in lifting if one.until), None)
 
 
 def is_for_the_new(step: Step, steps: Iterable[Step], *, planner: Planner) -> bool:
-    """Whether a step is part of setting up the new system of its phase, and is not done to the old one."""
+    """Whether a step is part of setting up its phase's new system, rather than a change to the old one."""
     if step.field == SYSTEM or all(one.field != SYSTEM for one in steps):
         return False
     if step.field in (*LARGE, ROLE, VALIDATION):
@@ -79,7 +79,7 @@ def is_for_the_new(step: Step, steps: Iterable[Step], *, planner: Planner) -> bo
 
 
 def _in_order(planner: Planner, steps: Sequence[Step]) -> list[Step]:
-    """Return steps in the order in which they are done: small ones first, but for those that the model puts after others."""
+    """Order steps with small ones first, except where the cost model's `after` says otherwise."""
     ranks = {SYSTEM: 1, SERVICE: 3, VALIDATION: 4, RELEASE: 5}
     left = sorted(steps, key=lambda one: (ranks.get(one.field, 2 * is_for_the_new(one, steps, planner=planner)), one.cost))
     found, moves = list[Step](), planner.space.model.moves
@@ -92,8 +92,8 @@ def _in_order(planner: Planner, steps: Sequence[Step]) -> list[Step]:
 
 
 def _due_now(planner: Planner, choice: Choice, work: Sequence[Step]) -> list[Step]:
-    """Return the steps that today asks for: as few and as cheap ones as do."""
-    # Steps that need each other can only wait together.
+    """Return the steps needed today: as few and as cheap as possible."""
+    # Steps that depend on each other can only be postponed together.
     move = [one for one in work if one.field in LARGE]
     failing = _in_the_way_today(planner, {})
     asked_by_it = [one for one in work if one in move or failing.isdisjoint(each.number for each in one.needed)]
@@ -111,7 +111,7 @@ def _in_the_way_today(planner: Planner, choice: Choice) -> set[int]:
 
 
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
-    """Return a choice with the work of some steps only, with what it sets anew and what is ordinary then."""
+    """Return the part of a choice that these steps cover, including their resets and the values assumed then."""
     done = {slot for step in steps for slot in slots_of(step)}
     if any(step.field == RELEASE for step in steps):
         done.add((TOPOLOGY, None))
@@ -122,7 +122,7 @@ def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
         for slot, value in choice.items()
         if slot in done or (not space.sets_anew(slot) and slot not in comes) or any(by in done for by in space.resetters(slot))
     }
-    # What is ordinary for the new release need not be so for the old one.
+    # A default of the new release need not be one of the old release.
     for field in dict.fromkeys(slot[0] for slot in part if slot in space.latitude.usual):
         without = {slot: value for slot, value in part.items() if slot[0] != field or slot not in space.latitude.usual}
         if _in_the_way_today(planner, without) <= _in_the_way_today(planner, part):
@@ -131,5 +131,5 @@ def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
 
 
 def slots_of(step: Step) -> tuple[FactRef, ...]:
-    """Return the slots that a step brings to a value."""
+    """Return the slots that a step sets."""
     return tuple((step.field, owner) for owner, _ in step.old)

@@ -1,4 +1,4 @@
-"""The result of planning, as the reports get it."""
+"""The result of planning, as passed to the renderers."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from supportable.plan.steps import Plan
 
 
 class Planned(NamedTuple):
-    """A plan with the model and the dates it was made by, and what was read; `certain`: it counts on nothing that nobody looked at.
+    """A plan with the cost model, the dates and the evidence files that it was made from.
 
-    `path` is the order of the first way, where it was asked for and there is one. `until` is the day until which it was to last.
+    `path` is the rollout of the first alternative, if requested. `until` is the date until which the result should last.
     """
 
     plan: Plan
@@ -30,5 +30,5 @@ class Planned(NamedTuple):
 
     @property
     def open_now(self) -> bool:
-        """Whether a question, to people or to a vendor, decides what the deployment is now."""
+        """Whether the current status depends on an open question, to the user or to a vendor."""
         return self.advice is not None and self.advice.before.status in ("open", "not-covered")

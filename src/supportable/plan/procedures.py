@@ -1,6 +1,7 @@
-"""How vendors want a change carried out: in place, node by node, or on a new cluster, and through which releases.
+"""Looks up how vendors want a change made: in place, node by node or on a new cluster, and through which releases.
 
-Clauses judge states, and two supported states need not have a direct way between them. Facts are those of one node and the whole together.
+Clauses evaluate states, and two supported states need not have a direct upgrade path. The facts passed here are those of one node merged
+with those of the deployment.
 """
 
 from __future__ import annotations
@@ -20,18 +21,18 @@ __all__ = ["RELEASE", "ROLE", "SERVICE", "SYSTEM", "Hop", "after_change", "notes
 SERVICE, ROLE = "cluster.service", "nodes.domain_role"
 
 Change = Mapping[str, Value | _Absent]
-"""The field that a step changes comes first, then what comes with it."""
+"""The first entry is the field that a step changes; the others come with it."""
 
 
 class Hop(NamedTuple):
-    """A change that can be made directly, and the upgrade path that asks for it where it is only on the way."""
+    """A change that can be made directly and, for an intermediate one, the upgrade path that requires it."""
 
     change: Change
     path: UpgradePath | None = None
 
 
 def procedure_for(field: str, *, before: Known, after: Known, beside: bool = False) -> Procedure | None:
-    """Return how a field is changed; `beside`: a new cluster is built anyway."""
+    """Return the procedure for changing a field. `beside`: a new cluster is built anyway."""
     for entry in procedures():
         if entry.field != field or (beside and not entry.beside) or not (fits(entry.before, before) and fits(entry.after, after)):
             continue
@@ -41,7 +42,7 @@ def procedure_for(field: str, *, before: Known, after: Known, beside: bool = Fal
 
 
 def notes_for(field: str, *, before: Known, after: Known, beside: bool, nodes: int) -> tuple[Note, ...]:
-    """Return what is added to the procedure for a change; `nodes` is 0 where their number is not known."""
+    """Return the notes for the procedure of a change. `nodes` is 0 if their number is unknown."""
     fitting = (note for note in procedure_notes() if note.field == field and note.beside == beside)
     small = (note for note in fitting if not note.most_nodes or 0 < nodes <= note.most_nodes)
     return tuple(note for note in small if fits(note.before, before) and fits(note.after, after))
@@ -55,13 +56,13 @@ def after_change(known: Known, change: Change, model: Model) -> Known:
 
 
 def route(change: Change, known: Known, *, goal: Known, model: Model, beside: bool = False, used: tuple[int, ...] = ()) -> list[Hop]:
-    """Return the hops that lead to a change, itself last; `goal` is what else changes in the same phase.
+    """Return the hops that lead to a change, ending with the change itself. `goal` has the other changes of the phase.
 
-    `used` are the paths that this one is a part of, so that paths which name each other end.
+    `used` are the upgrade paths already being followed, which prevents cycles.
     """
     field, target = next(iter(change.items()))
     if known.get(field) == target:
-        # A path has led to this release already; an update of it may be left.
+        # An upgrade path has already reached this release; an update may remain.
         left = _ahead(change, known)
         return route(left, known, goal=goal, model=model, used=used) if left else []
     for number, path in enumerate(upgrade_paths()):

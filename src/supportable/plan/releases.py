@@ -1,6 +1,7 @@
-"""The releases that a product really has, their order and their names.
+"""The existing releases of a product, with their order and names.
 
-One field holds the versions of several products (the hypervisor's), so the values that clauses name for it are no list of targets.
+One field can hold the versions of several products, as the hypervisor version does. The values that clauses name for it are therefore
+not a list of valid targets.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ SYSTEM, RELEASE = "nodes.os.release", "workload.release"
 MINOR = "nodes.os.minor_release"
 
 UPDATES_OF = {"workload.service_pack": RELEASE, "workload.cumulative_update": RELEASE, "nodes.os.service_pack": SYSTEM, MINOR: SYSTEM}
-"""By the field of an update, that of its release."""
+"""Maps each update field to its release field."""
 
 
 def releases_for(field: str, known: Known) -> NumberedReleases | None:
@@ -47,13 +48,13 @@ def release_of(entry: NumberedReleases, value: Current) -> Release | None:
 
 
 def is_update(entry: NumberedReleases, now: Current, value: Value | _Absent) -> bool:
-    """Return whether a version belongs to the release that is there now."""
+    """Return whether a version belongs to the installed release."""
     release = release_of(entry, now)
     return release is not None and release == release_of(entry, value)
 
 
 def releases_between(field: str, known: Known, target: Value | _Absent) -> list[Value]:
-    """Return the releases after the one that is there and before a target, oldest first."""
+    """Return the releases between the installed one and a target, oldest first."""
     entry, now = releases_for(field, known), known.get(field)
     values = FIELDS[field].values if entry is None else [row.value for row in entry.releases if row != release_of(entry, target)]
     return [value for value in values if now is not None and is_later(field, now, value) and is_later(field, value, target)]
@@ -76,9 +77,9 @@ def release_name(field: str, known: Known) -> str:
 
 
 def with_releases(model: Model, packs: Iterable[Pack]) -> Model:
-    """Return the model with a move for each further field of releases, and with rules against releases that do not exist.
+    """Add moves for further release fields to the model, and rules against releases that do not exist.
 
-    The rules keep each version with its product, and forbid what the `packs` of the day of a plan list as not out yet.
+    The rules tie each version to its product, and forbid what `packs` list as unreleased on the date of the plan.
     """
     entries = all_numbered_releases()
     moves = {

@@ -1,6 +1,6 @@
-"""The packs that count for a plan -> the requirements that can keep a deployment below a level, and the values that they name.
+"""Indexes the requirements that can keep a deployment below a level, and the values that they name.
 
-This depends on no deployment, so that the plans of a fleet share it.
+The index does not depend on a deployment, so the plans of a fleet share it.
 """
 
 from __future__ import annotations
@@ -20,14 +20,13 @@ from supportable.policy.compile import NOT_APPLICABLE, TRUE, Compiled, compile_p
 from supportable.verdict.deciding import candidate_values
 
 YOU = "you"
-"""Who asks for what is wanted beside a level (`plan/target`): it must be met, but is nobody's policy, so that it does not count as
-speaking."""
+"""The issuer of the `--want` requirements. They must be met, but do not count as a vendor's policy that applies."""
 
 Atom = Is | Order | Present
 
 
 class Requirement(NamedTuple):
-    """A requirement whose cap is below the wished level: its clause, where it stands, and the fields it reads."""
+    """A requirement that caps below the target level: its clause, its pack, and the fields that it reads."""
 
     number: int
     clause: Clause
@@ -36,7 +35,7 @@ class Requirement(NamedTuple):
 
 
 class _Asked:
-    """What some clauses ask about: the tests of each field, and the fields that are compared among items."""
+    """What some clauses test: the atoms of each field, and the fields that are compared across items."""
 
     def __init__(self) -> None:
         self.atoms: dict[str, dict[Atom, None]] = {}
@@ -51,7 +50,7 @@ class _Asked:
 
 
 class _Index:
-    """What one pack asks for at a level. A plan tries several last days, each with the same packs of today."""
+    """The requirements of one pack at a level. It is cached because a plan tries several end dates with the same packs."""
 
     def __init__(self, pack: Pack, level: Level) -> None:
         self.pack = pack
@@ -70,10 +69,10 @@ class _Index:
 
 INDEXES_MAX = 300
 _INDEXES: dict[tuple[int, Level], _Index] = {}
-"""By the identity of a pack, which its index keeps alive; to hash a pack would take as long as to index it."""
+"""Keyed by the identity of a pack, which its index keeps alive. Hashing a pack would take as long as indexing it."""
 
 _RULES: dict[int, tuple[Sequence[Rule], Compiled]] = {}
-"""The rules that were compiled last, kept the same way."""
+"""The most recently compiled rules, keyed the same way."""
 
 
 def _index_of(pack: Pack, level: Level) -> _Index:
@@ -94,9 +93,10 @@ def _compiled_rules(rules: Sequence[Rule]) -> Compiled:
 
 
 class Requirements:
-    """The packs of the issuers that count, with the requirements that can keep a deployment below a level.
+    """The relevant packs, with the requirements that can keep a deployment below a level.
 
-    `named` are the issuers that must speak and be at the level; where none is named, each that speaks must be, and one must speak.
+    Each `named` issuer must have an applicable requirement and be at the level. If none is named, every issuer with an applicable
+    requirement must be at the level, and there must be at least one.
     """
 
     def __init__(self, packs: Sequence[Compiled], level: Level, named: Sequence[str] = (), rules: tuple[Rule, ...] = ()) -> None:
@@ -110,7 +110,7 @@ class Requirements:
         indexes = [_index_of(compiled.pack, level) for compiled in self.packs]
         for index in indexes:
             self.by_pack.append(tuple(self._add(index)))
-        # What only the rules of a model name, no document does.
+        # Collected before the model's rules are added, so that it has only the values that documents name.
         self._names: dict[str, frozenset[Value | _Absent]] = {field: _named(atoms) for field, atoms in self._atoms.items()}
         wishes = (condition for one in self.requirements if one.pack.issuer == YOU for condition in conditions_read(one.clause, ()))
         self.wanted = {wish.field: wish.values for wish in wishes if isinstance(wish, Is)}
@@ -126,7 +126,7 @@ class Requirements:
         self.asked = (*self.packs, self.rules)
         """The packs, the rules of the model last."""
         self.readers: dict[str, list[int]] = {}
-        """By field or listing, the places in `asked` of those that read it."""
+        """For each field or listing, the positions in `asked` of the packs that read it."""
         for place, index in enumerate((*indexes, of_rules)):
             for field in index.fields:
                 self.readers.setdefault(field, []).append(place)
@@ -135,12 +135,12 @@ class Requirements:
         self._truths: dict[int, dict[Value | _Absent, Truth]] = {}
         self._options: tuple[Model | None, dict[object, tuple[Option, ...]]] = (None, {})
         self.offers = [[place for place, clause in enumerate(one.pack.clauses) if clause.offer is not None] for one in self.packs]
-        """By pack, the places of the clauses that sell something."""
+        """For each pack, the positions of its clauses with an offer."""
         self.usual: dict[object, tuple[Value | _Absent, ...]] = {}
-        """The values that `latitude_of` found to be ordinary by some defaults, for all deployments."""
+        """A cache of the usual values for some defaults, shared by all deployments."""
         self._unmet: dict[tuple[int, bytes], list[tuple[int, int]]] = {}
         self.fitting: dict[object, frozenset[Current]] = {}
-        """What `Goals` found out of conditions and values, for all deployments; kept here because it is about the packs."""
+        """The cache of `Goals` for which values satisfy a condition. It depends only on the packs."""
 
     def _add(self, index: _Index) -> Iterable[tuple[int, int]]:
         self._ask(index.by_counting)
@@ -155,7 +155,7 @@ class Requirements:
         self.compared.update(asked.compared)
 
     def _add_speaking(self, index: _Index) -> None:
-        """Add when the issuer speaks: where any requirement applies, also one that leaves the level as it is."""
+        """Record when the issuer's policy applies: wherever any requirement does, even one that cannot lower the level."""
         pack = index.pack
         self.speaking[pack.issuer] += [(clause.applies, pack) for clause in pack.clauses if clause.kind == "requirement"]
         self._ask(index.by_applying)
@@ -166,7 +166,7 @@ class Requirements:
         return tuple(dict.fromkeys([*self._atoms, *self.compared]))
 
     def unmet(self, pack: int, codes: Sequence[int]) -> list[tuple[int, int]]:
-        """Return number and outcome of the requirements that fail or are unknown, by the outcomes of the pack at a place."""
+        """Return the number and outcome of each failed or unknown requirement, given the outcomes of the pack at a position."""
         key = (pack, bytes(codes))
         if key not in self._unmet:
             if len(self._unmet) > UNMET_MAX:
@@ -180,21 +180,21 @@ class Requirements:
         return field in self._atoms or field in self.compared
 
     def values(self, field: str) -> tuple[Value | _Absent, ...]:
-        """Return the values of a field that are tried: what the clauses name and what lies between, each catalogue in its order."""
+        """Return the values to try for a field: those that clauses name and those in between, in catalogue order."""
         if field not in self._values:
             found = candidate_values(field, list(self._atoms.get(field, {})))
             named = [one.bound for one in self._atoms.get(field, {}) if isinstance(one, Order)]
-            # A value that a document names says more to whoever reads the plan than one made up beside it.
+            # A value that a document names means more to the reader than a generated one.
             self._values[field] = tuple(sorted(dict.fromkeys(found), key=lambda one: 0 if one in named else 1))
         return self._values[field]
 
     def made_up(self, field: str, value: Value | _Absent) -> bool:
-        """Whether a value only stands for others that no document names: a version between two, any other text, a release of later days."""
+        """Whether a value only represents others that no document names, such as an in-between version or a future release."""
         counted = FIELDS[field].kind in ("version", "text") or FIELDS[field].ordered
         return counted and value is not ABSENT and value not in self._names.get(field, ())
 
     def truth(self, atom: Atom, value: Value | _Absent) -> Truth:
-        """Return the truth of a condition of these packs for a value; each is worked out once."""
+        """Return the cached truth of a condition for a value."""
         known = self._truths.setdefault(id(atom), {})
         found = known.get(value)
         if found is None:
@@ -204,13 +204,13 @@ class Requirements:
         return found
 
     def options_of(self, model: Model) -> dict[object, tuple[Option, ...]]:
-        """Return the options that were made by a model, to be added to; those of the model before are forgotten."""
+        """Return the cache of options for a cost model, dropping that of the previous model."""
         if self._options[0] is not model or len(self._options[1]) > KNOWN_MAX:
             self._options = (model, {})
         return self._options[1]
 
     def apart(self, field: str, value: Value | _Absent) -> object:
-        """Return what tells a value apart from others: equal for two that every condition treats alike."""
+        """Return a key that is equal for values that every condition treats the same."""
         key = (field, value)
         if key not in self._apart:
             truths = tuple(int(self.truth(atom, value)) for atom in self._atoms.get(field, {}))
@@ -219,14 +219,14 @@ class Requirements:
 
 
 UNMET_MAX = 300
-"""About as many different outcomes of packs as the plan of one deployment meets."""
+"""Roughly the number of distinct pack outcomes that one plan encounters."""
 
 KNOWN_MAX = 100_000
-"""How much of one kind a ground remembers over many deployments before it begins anew."""
+"""The size at which a cache shared by many deployments is cleared."""
 
 
 def _named(atoms: Iterable[Atom]) -> frozenset[Value | _Absent]:
-    """Return the values that conditions name; a version that others are below need not be one that there is."""
+    """Return the values that conditions name. An exclusive upper bound on a version need not be a real version."""
     found: set[Value | _Absent] = set()
     for one in atoms:
         if isinstance(one, Is):
@@ -237,7 +237,7 @@ def _named(atoms: Iterable[Atom]) -> frozenset[Value | _Absent]:
 
 
 def _pack_of(rules: Sequence[Rule]) -> Pack:
-    """Return the rules of a model as a pack without tiers, to be run like any other."""
+    """Return the rules of a cost model as a pack, so that they run like any other."""
     nowhere = Citation("", "", "")
     clauses = (
         Clause(
@@ -266,7 +266,7 @@ def _pack_of(rules: Sequence[Rule]) -> Pack:
 
 
 class Option(NamedTuple):
-    """What a slot can become, and at what cost."""
+    """A value that a slot can take, and its cost."""
 
     value: Value | _Absent
     cost: int

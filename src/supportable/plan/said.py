@@ -1,7 +1,6 @@
-"""The advice of a plan -> what a person reads of it, as plain values: steps with commands, what is supported after them, what to find out.
+"""Builds the summary of a plan that every format shows: the steps, the resulting status, and what to check first.
 
-In: a `Planned`. Out: `SaidPlan`; every text in it is printable and not yet escaped for any format. What one would get wrong: what a plan
-counts on without anybody having said so stands under what to find out before, or under the assumptions.
+All text is printable but not escaped. Everything that the plan relies on without evidence is listed as a question or an assumption.
 """
 
 from __future__ import annotations
@@ -34,7 +33,7 @@ ASSUMPTIONS = "Assumptions (plan again if one is wrong)"
 
 
 class SaidPhase(NamedTuple):
-    """Steps under one title, which says by when; `instead` are those of a rolling upgrade that puts off their migration."""
+    """Steps under a title that gives their deadline. `instead` is a rolling upgrade that postpones their migration."""
 
     title: str
     steps: tuple[SaidStep, ...]
@@ -42,10 +41,11 @@ class SaidPhase(NamedTuple):
 
 
 class SaidPlan(NamedTuple):
-    """All that is said, in the order in which it is said.
+    """The summary of a plan, in display order.
 
-    `answer` is what the plan comes to; `order` a line a stage of the path, where it was asked for; `walls` what forbids every way, each
-    with what the user or the day holds; `ask` what no document answers; `notes` what else is to be said of how long it lasts.
+    `answer` is the outcome. `order` has one line per rollout stage, if requested. `walls` are the blockers, each with the user's
+    constraint or the release date behind it. `ask` has the questions for the vendor, and `notes` further remarks on how long the result
+    lasts.
     """
 
     name: str
@@ -65,14 +65,14 @@ class SaidPlan(NamedTuple):
 
     @property
     def of_the_path(self) -> str:
-        """What is said above the path step by step, where another order is advised."""
+        """The caution shown above the detailed rollout if another order is advised."""
         if self.order or not self.on_the_way:
             return ""
         return "The rollout below is computed from the rules alone, for comparison. If it differs, follow the order above."
 
 
 def said_of(planned: Planned) -> SaidPlan:
-    """Return what is said of a plan."""
+    """Return the summary of a plan."""
     advice, plan = planned.advice, planned.plan
     assert advice is not None, "a plan of `make` has its advice"
     last, nodes = advice.last, len(plan.deployment.listing("nodes").items)
@@ -98,7 +98,7 @@ def said_of(planned: Planned) -> SaidPlan:
 
 
 def _questions(planned: Planned, advice: Advice) -> tuple[Asked, ...]:
-    """Return what to find out. What is known, or comes with the new release, is no question unless the answer waits for it."""
+    """Return the questions to check. Known and reset fields are skipped unless the status depends on them."""
     last, plan = advice.last, planned.plan
     if plan.first and not last.questions:
         return tuple(Asked(question_of(step.field), (step.field,), how_to_find(step.field, plan.deployment)) for step in plan.first)
@@ -161,17 +161,17 @@ def _when(phase: Phase, advice: Advice) -> str:
 
 
 def _walls(planned: Planned) -> Iterator[tuple[str, str]]:
-    """Yield what cannot be met, with its way out, and why no step here leads there."""
+    """Yield each requirement that cannot be met, with its fix and the reason why the plan cannot apply it."""
     plan, advice = planned.plan, planned.advice
     if plan.ways or plan.first or advice is None:
         return
     findings = {one.clause: one for one in advice.before.findings}
     failing = [one for one in plan.core if one.requirement.clause.id in findings]
     if findings and not failing:
-        # The clauses of the set say of it what another one says, too.
+        # The blocking clauses duplicate findings that the answer attributes to other clauses.
         yield from ((printable(f"{one.text} {one.fix or ''}".strip()), "") for one in findings.values())
         return
-    # What fails now says most; the other clauses forbid the ways around it.
+    # Current failures are the most informative; the other clauses only exclude workarounds.
     for blocked in failing or plan.core:
         clause = blocked.requirement.clause
         finding = findings.get(clause.id)
@@ -186,7 +186,7 @@ def _walls(planned: Planned) -> Iterator[tuple[str, str]]:
 
 
 def _held(obstacle: Obstacle, wanted: Collection[object]) -> str:
-    """Return why a fact stays as it is, where the user or the day says so."""
+    """Explain why a fact cannot change, if a user constraint or a release date is the reason."""
     if obstacle.why in (KEPT, ALLOWED):
         return f"You specified `{'--keep' if obstacle.why == KEPT else '--allow'}` for `{obstacle.field}`."
     if obstacle.later and not set(obstacle.could_be).intersection(wanted):
@@ -201,7 +201,7 @@ def _offer(offer: Offer, before: Answer) -> str:
 
 
 def offer_words(offer: Offer) -> str:
-    """Return what can be bought, or was, with its days and what it covers."""
+    """Describe an offer, bought or not, with its dates and what it covers."""
     vendor = issuer_name(offer.issuer)
     until = f" until {day_in_words(offer.until)}" if offer.until else ""
     when = f" from {day_in_words(day_after(offer.ends))}" if offer.ends else ""
@@ -211,15 +211,15 @@ def offer_words(offer: Offer) -> str:
 
 
 def _ordinary(answer: Answer) -> tuple[str, ...]:
-    """Return what was assumed and is not asked for."""
+    """Return the assumptions that are not also asked as questions."""
     return tuple(dict.fromkeys(printable(one.text) for one in answer.assumed if not one.ask))
 
 
 def _minding(planned: Planned, advice: Advice) -> Iterator[str]:
-    """Yield the duties of the customer that the work on a running cluster sets off; those that always hold are among the reasons."""
+    """Yield the customer's duties that work on a running cluster triggers. Permanent duties appear only in the details."""
     steps = [one for phase in advice.phases for one in phase.steps if not one.beside]
     moves, work = planned.model.moves, planned.model.work
     if any(one.step.items and one.step.field in moves and work[moves[one.step.field].work].takes_node_out for one in steps):
-        # Several documents of one vendor say the same.
+        # Several documents of one vendor repeat the same duty.
         duties = {one.clause.id.rpartition(".")[2]: one.clause.says for one in planned.plan.minding if one.clause.when}
         yield from map(printable, duties.values())

@@ -1,6 +1,6 @@
-"""The steps of a way -> the steps as they are carried out: in phases, through the releases on the way, each with the answer after it.
+"""Simulates the steps of a plan in order, through any intermediate releases, to get the answer after each.
 
-Nothing is supported or not in the middle of a move to a new cluster; the answer comes with its last step.
+There is no status in the middle of a move to a new cluster; it is given with the last step of the move.
 """
 
 from __future__ import annotations
@@ -27,11 +27,11 @@ from supportable.verdict.deciding import FactRef
 
 
 class Done(NamedTuple):
-    """A step, what else comes with its work, and the answer for what stands after it; `None` where the next one belongs to it.
+    """A scheduled step, the changes that come with it, and the answer after it (`None` if the next step completes it).
 
-    `price` is that of one node where `each`. `beside`: it is done on a new cluster. `name` is that of the release that it leads to, where
-    the value alone does not say it; `hosts`: it is work on the hosts. An `interim` step is none of the way, but one that `path` asks for,
-    or an update for the time being.
+    With `each`, `price` is per node. `beside`: it is done on a new cluster. `name` is the target release, if the value alone is unclear.
+    `hosts`: it is work on the hosts. An `interim` step is not part of the search result: the upgrade `path` requires it, or it is a
+    stopgap update.
     """
 
     step: Step
@@ -50,12 +50,12 @@ class Done(NamedTuple):
 
     @property
     def optional(self) -> bool:
-        """Whether it is an update of the minor release that neither a rule nor a path asks for."""
+        """Whether it is a minor release update that neither a rule nor an upgrade path requires."""
         return self.interim and self.path is None and self.step.field == MINOR
 
 
 class Schedule:
-    """Carries out the steps of a way one after the other, and knows the deployment at each point."""
+    """Simulates the steps of a plan one by one, tracking the deployment."""
 
     def __init__(self, way: Way, planner: Planner, answers: After) -> None:
         self.way, self.planner, self.answers = way, planner, answers
@@ -70,13 +70,13 @@ class Schedule:
         self._settings: Choice = {}
 
     def fork(self) -> Schedule:
-        """Return a schedule that goes on from here by itself; no attribute is ever changed in place."""
+        """Return an independent copy. A shallow copy suffices, because attributes are never mutated."""
         other = Schedule(self.way, self.planner, self.answers)
         vars(other).update(vars(self))
         return other
 
     def facts(self, items: Sequence[str] = ()) -> Known:
-        """Return the facts of the whole and of the first of these nodes."""
+        """Return the facts of the deployment merged with those of the first of these nodes."""
         return next(known for name, known in self._known.items() if not items or name in items or not set(items) & self._known.keys())
 
     def choice(self) -> Choice:
@@ -85,7 +85,7 @@ class Schedule:
 
     def answer(self) -> Answer:
         """Return the answer for the deployment at this point."""
-        # What the way only hopes to find is still to be asked.
+        # Values that the plan only expects from a check must still be asked for.
         hoped = {slot for step in self.way.steps if step.kind == "look" for slot in slots_of(step)}
         chosen = {slot: value for slot, value in self.choice().items() if slot not in hoped}
         return self.answers.answer(self.planner, chosen, made=self._settings)
@@ -99,16 +99,16 @@ class Schedule:
         return any(step.field == RELEASE for step in steps) or any(how is not None and how.beside for how in hows)
 
     def carry_out(self, steps: Sequence[Step]) -> Iterator[Done]:
-        """Yield the steps of one phase with the hops on their way, not yet judged. Each counts as done when it is yielded."""
+        """Yield the steps of one phase with their intermediate hops, unevaluated. Each counts as done once it is yielded."""
         new = self.needs_new_cluster(steps)
         steps = _one_system(steps) if new else steps
         moving = [step for step in steps if new and (step.field == SYSTEM or is_for_the_new(step, steps, planner=self.planner))]
-        # An update that the vendor has installed on the new cluster comes right after its system.
+        # An update that the vendor wants installed on the new cluster directly follows its operating system.
         carried = [step for step in steps if new and step.field in UPDATES_OF and self._has_way_beside(step, steps)]
         steps = [part for step in steps if step not in carried for part in (step, *(carried if step.field == SYSTEM else ()))]
         moving += carried
         for step in steps:
-            # What the old cluster needs before the move comes before the new one is built.
+            # Prerequisites on the old cluster come before the new one is built.
             for waiting in (moving if step is moving[0] else ()) if step in moving else (step,):
                 for hop in self._route(waiting, steps, beside=step in moving)[:-1]:
                     yield self.on_the_way(hop, waiting)
@@ -119,7 +119,7 @@ class Schedule:
         return tuple(step for step in steps if step not in self._finished)
 
     def on_the_way(self, hop: Hop, step: Step) -> Done:
-        """Carry out a change that is only on the way to a step."""
+        """Apply an intermediate change that leads to a step."""
         own, *along = (self._step_for(field, value, step) for field, value in hop.change.items())
         known, move = self.facts(own.items), self.model.moves.get(own.field)
         resets = move.resets if move is not None else ()
@@ -200,7 +200,7 @@ class Schedule:
         return [slot for slot in self.planner.space.slots_of((field,)) if not step.items or slot[1] in (None, *step.items)]
 
     def _step_for(self, field: str, value: Value | _Absent, step: Step) -> Step:
-        """Return a step that is not of the way, for the nodes of one that is."""
+        """Return an extra step for the same nodes as `step`."""
         slots, move = self._slots(field, step), self.model.moves.get(field)
         deployment = self.planner.space.deployment
         owners: dict[str | None, Deployment | Item] = {None: deployment, **{node.name: node for node in deployment.listing("nodes").items}}
@@ -216,14 +216,14 @@ class Schedule:
         )
 
     def _chosen_with(self, step: Step) -> Iterator[Step]:
-        """Yield what the work of a step sets anew and must come out with a certain value."""
+        """Yield the fields that a step resets and that need a specific value."""
         done, space = slots_of(step), self.planner.space
         for other in self.way.steps:
             if other.kind == "choose" and any(by in done for slot in slots_of(other) for by in space.resetters(slot)):
                 yield other
 
     def _along(self, step: Step) -> Iterator[Step]:
-        """Yield what comes with a step and is otherwise than it was."""
+        """Yield the values that change along with a step."""
         if step.field == RELEASE:
             yield from (other for other in self.way.steps if other.field == TOPOLOGY and other.kind == "change")
         for other in self._chosen_with(step):
@@ -233,17 +233,17 @@ class Schedule:
 
 
 def _stated(owner: Deployment | Item) -> dict[str, Value | _Absent]:
-    """Return the values of the whole or of a node without assumed updates: an instruction must not count on these."""
+    """Return the values of a deployment or node without assumed updates, on which instructions must not rely."""
     return {field: value for field, value in owner.values.items() if field not in OF_A_RELEASE or not is_supposed(owner.facts[field])}
 
 
 def _is_part(step: Step, whole: Step) -> bool:
-    """Return whether a step of the way is one that was carried out, perhaps together with others."""
+    """Return whether a step is included in `whole`, which may merge several steps."""
     return (step.kind, step.field, step.values) == (whole.kind, whole.field, whole.values) and set(step.items) <= set(whole.items)
 
 
 def _one_system(steps: Sequence[Step]) -> list[Step]:
-    """Return steps with those as one that replace nodes of different releases by the same."""
+    """Merge the steps that move nodes with different releases to the same release."""
     found: list[Step] = []
     for step in steps:
         if found and step.field == found[-1].field == SYSTEM and step.values == found[-1].values:
@@ -257,7 +257,7 @@ def _one_system(steps: Sequence[Step]) -> list[Step]:
 
 
 def _price(step: Step, how: Procedure | None, *, model: Model, beside: bool, takes_over: bool) -> tuple[Price, bool]:
-    """Return what a step takes, and whether for each node; with the step that `takes_over`, users move to a new cluster."""
+    """Return a step's price and whether it is per node. The step that `takes_over` is the cutover to a new cluster."""
     price, each = step.price.each(max(1, len(step.items))), len(step.items) > 1
     if how is not None and how.work in model.work:
         own = model.work[how.work].price

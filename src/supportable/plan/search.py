@@ -1,9 +1,8 @@
-"""The cheapest changes after which a deployment is at a level: a search that is led by the clauses in the way.
+"""Finds the cheapest changes that bring a deployment to a level, by A* search guided by the unmet clauses.
 
-In: a `SearchSpace`. Out: `Found`: all cheapest choices of values, and whether that is proven. At every step one slot is settled that the
-clause dearest to satisfy asks about: kept, or given one of its values, so that nothing is looked at twice; what the clauses in the way
-still cost at least is shared out among them (cost partitioning: Katz and Domshlak 2010), so that the first plan found is a cheapest one
-(A*). What one would get wrong: a cheaper plan is not one with fewer changes.
+Each node of the search decides one slot of the most expensive unmet clause, by keeping it or giving it a value, so no state is visited
+twice. The heuristic uses cost partitioning (Katz and Domshlak 2010), so the first plan found is a cheapest one. Cheapest does not mean
+fewest changes.
 """
 
 from __future__ import annotations
@@ -22,24 +21,24 @@ from supportable.policy.compile import Listings
 from supportable.verdict.deciding import FactRef
 
 NODES_MAX = 3_000
-"""How many states one search looks at before it gives up."""
+"""The most states that one search visits."""
 
 ASKED_MAX = 500
-"""How many goals it asks about before it hands over to a solver, where there is one: as much work as the solver takes to begin."""
+"""The most goal evaluations before the solver takes over, if installed. It roughly equals the solver's start-up cost."""
 
 GREED = 5
-"""How much more a quick search makes of what is left than of what was spent."""
+"""The weight of the heuristic in the greedy search."""
 
 DIVE_MAX = 400
-"""How many states are looked at for any plan at all, once the cheapest was not found in time."""
+"""The most states that the greedy search visits, after the exact search has reached its limit."""
 
 Choice = Mapping[FactRef, Value | _Absent]
 
 
 class Found(NamedTuple):
-    """What a search came to: the cheapest choice of values, what it costs, and what every other costs at least.
+    """A search result: the cheapest choice found, its cost, and a lower bound on any other.
 
-    `choice` is `None` where none was found. `proven`: nothing is cheaper, or, where there is no choice, nothing helps at all.
+    `choice` is `None` if none was found. `proven`: there is no cheaper choice or, without a choice, none at all.
     """
 
     choice: Choice | None
@@ -50,7 +49,7 @@ class Found(NamedTuple):
 
 
 class _Seen(NamedTuple):
-    """What was found out about a node: what is in the way, each with what it costs at least, all of that together, and where to begin."""
+    """The evaluation of a node: its unmet requirements with their bounds, the total bound, and where to branch."""
 
     in_the_way: dict[int, Repair]
     bound: int
@@ -58,7 +57,7 @@ class _Seen(NamedTuple):
 
 
 class _Node(NamedTuple):
-    """What is settled; `last` was settled last, and `before` is what was known without it."""
+    """A partial choice. `last` is the slot decided last, and `before` the evaluation of the parent."""
 
     held: dict[FactRef, Current]
     settled: frozenset[FactRef]
@@ -69,10 +68,9 @@ class _Node(NamedTuple):
 
 
 class Planner:
-    """Searches one space, as often as somebody asks.
+    """Runs any number of searches in one space.
 
-    `fall_back` answers as the search does, and proves its answer: it is asked where a search has done as much as `ASKED_MAX` says, and from
-    then on at once.
+    `fall_back` is an exact solver. It takes over once a search exceeds `ASKED_MAX`, and then handles all later searches.
     """
 
     def __init__(self, space: SearchSpace, fall_back: Solver | None = None) -> None:
@@ -94,7 +92,7 @@ class Planner:
     def cheapest(self, below: int = NEVER, only: Collection[int] | None = None, nodes_max: int = NODES_MAX, quickly: bool = True) -> Found:
         """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts.
 
-        After `nodes_max` states the answer is any choice that a quick search finds, none where not `quickly`, and is not proven.
+        After `nodes_max` states, the result is unproven: whatever a greedy search finds if `quickly`, otherwise no choice.
         """
         if self._handed_over and self.fall_back is not None:
             return self.fall_back.cheapest(self, below, only)
@@ -110,7 +108,7 @@ class Planner:
         return quick._replace(proven=quick.cost <= found.at_least, at_least=found.at_least, looked_at=looked_at)
 
     def _search(self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, asked_max: int | None = None) -> Found:
-        """Search by cost plus `greed` times what is left at least; only a greed of 1 proves anything."""
+        """Search by cost plus `greed` times the lower bound. Only a `greed` of 1 proves the result."""
         start = _Node(held={}, settled=frozenset(), anew=(), cost=0)
         queue: list[tuple[int, int, int, _Node, _Seen | None]] = [(0, 0, 0, start, None)]
         looked_at = pushed = 0
@@ -138,7 +136,7 @@ class Planner:
         return Found(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=looked_at)
 
     def bound(self, numbers: Sequence[int]) -> int:
-        """Return what it costs at least to clear these requirements of the way, all of them in the way now."""
+        """Return a lower bound on the cost of meeting these requirements, all of which are unmet."""
         state = State({}, frozenset(), frozenset())
         total = 0
         for number in numbers:
@@ -156,7 +154,7 @@ class Planner:
         return total
 
     def anew(self, choice: Choice) -> tuple[FactRef, ...]:
-        """Return the slots whose own work is done, and so sets others anew, in the order of the choice."""
+        """Return the slots that are changed directly, and so may reset others, in the order of the choice."""
 
         def own(slot: FactRef) -> bool:
             return self._moves(slot) and not any(own(by) for by in self.space.resetters(slot) if by in choice)
@@ -164,21 +162,21 @@ class Planner:
         return tuple(filter(own, choice))
 
     def _moves(self, slot: FactRef) -> bool:
-        """Whether choosing a value for the slot is a change: a slot that nobody knew is looked at only."""
+        """Whether choosing a value for the slot is a change. An unknown slot is only checked."""
         return self.space.sets_anew(slot)
 
     def in_the_way_of(self, choice: Choice) -> list[int]:
-        """Return the requirements that are in the way after a choice."""
+        """Return the requirements that are unmet after a choice."""
         return self._left(dict(choice), self.anew(choice))
 
     def first(self) -> tuple[FactRef, ...]:
-        """Return what is to be found out before anything is planned: what runs, where nobody knows and what is in the way asks about it."""
+        """Return the identifying slots that are unknown and that unmet requirements read. They must be known before planning."""
         found = self.in_the_way_of({})
         asked = {field for number in found if number != NOBODY_SPEAKS for field in self.space.ground.requirements[number].fields}
         return tuple(slot for slot in self.space.what_runs() if NOBODY_SPEAKS in found or slot[0] in asked)
 
     def unset_by(self, choice: Choice) -> list[FactRef]:
-        """Return the slots that the work of a choice sets anew."""
+        """Return the slots that a choice resets."""
         found: dict[FactRef, None] = {}
         for slot in self.anew(choice):
             found.update(dict.fromkeys(self._resets(slot)))
@@ -193,7 +191,7 @@ class Planner:
         return found
 
     def _left(self, held: Mapping[FactRef, Current], anew: Iterable[FactRef]) -> list[int]:
-        """Return what is in the way; only packs that read what is new are run."""
+        """Return the unmet requirements. Only packs that read a changed field are run again."""
         new: dict[FactRef, Current] = {}
         for slot in anew:
             new.update(dict.fromkeys(self._resets(slot)))
@@ -228,7 +226,7 @@ class Planner:
         return values, listings
 
     def _look(self, node: _Node, only: Collection[int] | None) -> _Seen | None:
-        """Return what is known of a node, `None` where nothing leads on from it."""
+        """Evaluate a node, or return `None` if it is a dead end."""
         found = self._left(node.held, node.anew)
         if only is not None:
             found = [number for number in found if number in only or number == NOBODY_SPEAKS]
@@ -248,13 +246,13 @@ class Planner:
         return _Seen(repairs, sum(one.cost for one in repairs.values()), dearest or DONE)
 
     def _as_before(self, found: Sequence[int], node: _Node, used: dict[FactRef, int]) -> tuple[dict[int, Repair], list[int]]:
-        """Return the bounds that the slot settled last leaves as they were, with their cost taken, and what is to be asked again."""
+        """Return the parent's bounds that the last decision does not affect, and the requirements to re-evaluate."""
         repairs: dict[int, Repair] = {}
         again: list[int] = []
         before = node.before.in_the_way if node.before is not None else {}
         for number in found:
             repair = before.get(number)
-            # What cost nothing may cost something now that others need less.
+            # A zero bound may rise now that other requirements claim less of the cost.
             if repair is None or (not repair.cost and (number < 0 or not repair.slots)) or node.last in self._slots(number):
                 again.append(number)
             else:
@@ -272,13 +270,13 @@ class Planner:
             return self.bounds.ask(self.goals.heard(), state)
         found = self.bounds.ask(self.goals.requirement(number), state)
         if found is DONE:
-            # It holds and is unknown to apply, so its issuer must speak. That may be what other requirements pay for already.
+            # It holds but may not apply, so another requirement of its issuer must. Other bounds may already include that cost.
             found = self.bounds.ask(self.goals.harmless(number), state)
             return found if found.cost == NEVER else found._replace(cost=0, slots=0)
         return found
 
     def _slots(self, number: int) -> Mapping[FactRef, None]:
-        """Return the slots that could settle a requirement, with those that set them anew."""
+        """Return the slots that could satisfy a requirement, and those that reset them."""
         if number not in self._shared:
             goal = self.goals.heard() if number == NOBODY_SPEAKS else self.goals.requirement(number)
             slots = slots_in(goal)
@@ -293,7 +291,7 @@ class Planner:
         return bool(anew) and any(by in anew for by in self.space.resetters(slot))
 
     def _children(self, node: _Node, seen: _Seen) -> Sequence[_Node]:
-        """Return the nodes with one more slot settled, the likeliest last; what sets a slot anew is settled before it."""
+        """Return the nodes with one more slot decided, the most promising last. Slots that reset a slot are decided before it."""
         wanted, first = seen.first.slot, seen.first.value
         assert wanted is not None
         slot = wanted
@@ -314,7 +312,7 @@ class Planner:
 
 
 class Solver(Protocol):
-    """What answers where the search takes long; `others` are as those of this module."""
+    """An exact solver for searches that take too long. `others` works like the function of that name."""
 
     def cheapest(self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> Found: ...
 
@@ -336,12 +334,10 @@ def _with(values: Mapping[str, Value | _Absent], new: Mapping[str, Current]) -> 
 
 
 def core_of(planner: Planner, cost: int, nodes_max: int = NODES_MAX) -> tuple[tuple[int, ...], bool]:
-    """Return a smallest set of requirements that cannot be met together for less than `cost`, and whether it is proven smallest.
+    """Return a smallest set of requirements that cannot all be met for less than `cost`, and whether it is proven smallest.
 
-    Where a smallest takes long, none of the set can be left out.
-
-    By hitting sets: every cheaper choice leaves some requirement in the way, of which one must be in the set (Ignatiev et al. 2015,
-    smallest MUS extraction).
+    If that takes too long, the set is only irreducible. It uses hitting sets: every cheaper choice leaves some requirements unmet, and
+    one of them must be in the set (Ignatiev et al. 2015, smallest MUS extraction).
     """
     to_hit: list[frozenset[int]] = []
     calls = 0
@@ -360,7 +356,7 @@ def core_of(planner: Planner, cost: int, nodes_max: int = NODES_MAX) -> tuple[tu
 
 
 CALLS_MAX = 150
-"""How many searches the smallest set is worth; after as many, a set of which none can be left out has to do."""
+"""The most searches spent on a smallest set, before settling for an irreducible one."""
 
 
 def _left_by(planner: Planner, choice: Choice) -> frozenset[int]:
@@ -368,7 +364,7 @@ def _left_by(planner: Planner, choice: Choice) -> frozenset[int]:
 
 
 def _irreducible(planner: Planner, cost: int, numbers: frozenset[int], nodes_max: int) -> tuple[int, ...]:
-    """Return a set of requirements that cannot be met for less than `cost`, of which none can be left out, begun with these."""
+    """Starting from `numbers`, return an irreducible set of requirements that cannot be met for less than `cost`."""
     left = numbers
     while left:
         numbers |= left
@@ -382,7 +378,7 @@ def _irreducible(planner: Planner, cost: int, numbers: frozenset[int], nodes_max
 
 
 def _fewest(planner: Planner, cost: int, left: frozenset[int], nodes_max: int) -> frozenset[int]:
-    """Return what some choice for less than `cost` leaves in the way of these, such that no other leaves a part of that: it says more."""
+    """Shrink `left` to a minimal set that some choice cheaper than `cost` leaves unmet, which prunes more."""
     for number in sorted(left):
         if number in left and len(left) > 1:
             met = frozenset(range(len(planner.space.ground.requirements))) - left | {number}
@@ -418,7 +414,7 @@ def _smallest_hitting(sets: Sequence[frozenset[int]]) -> frozenset[int]:
 
 
 def work_of(planner: Planner, choice: Choice) -> frozenset[tuple[FactRef, Value | _Absent]]:
-    """Return what tells one plan from another: the slots that cost something, with the values of those that are changed."""
+    """Return what distinguishes a plan: the slots that cost something, with the values of those that change."""
     space, anew = planner.space, planner.anew(choice)
     worked = (slot for slot in choice if slot not in space.latitude.usual)
     own = (slot for slot in worked if not any(by in anew for by in space.resetters(slot)))
@@ -426,9 +422,9 @@ def work_of(planner: Planner, choice: Choice) -> frozenset[tuple[FactRef, Value 
 
 
 def others(planner: Planner, first: Found, limit: int, nodes_max: int = NODES_MAX) -> tuple[tuple[Choice, ...], bool]:
-    """Return further choices that cost as little as the first, at most `limit`, and whether there are no more.
+    """Return up to `limit` other choices with the same cost as the first, and whether that is all of them.
 
-    Another plan leaves out some of the work of each plan before (Reiter 1987, the tree of hitting sets).
+    Each further plan omits some of the work of every earlier one (Reiter 1987, the hitting set tree).
     """
     assert first.choice is not None
     if planner.fall_back is not None:

@@ -1,6 +1,7 @@
-"""Requirements and a deployment -> what a plan may choose from: slots, what each can become and at what cost, and what is in the way.
+"""The search space of a plan: the slots of a deployment, their possible values and costs, and the unmet requirements.
 
-A slot that is unknown has no value to keep; a slot that other work sets anew is unknown again until somebody chooses.
+A slot is a field of the deployment or of one item. An unknown slot has no value to keep. A slot that other work resets is unknown until
+the plan chooses a value.
 """
 
 from __future__ import annotations
@@ -22,14 +23,13 @@ from supportable.verdict.deciding import FactRef
 __all__ = ["LOOKED", "NOBODY_SPEAKS", "YOU", "Atom", "Option", "Requirement", "Requirements", "SearchSpace"]
 
 LOOKED = "looked at"
-"""Stands for the value of a slot that is only looked at."""
+"""The pseudo-value of a slot that is only checked."""
 
 
 class SearchSpace:
-    """The slots of one deployment and what they can become.
+    """The slots of one deployment and their possible values.
 
-    With `certain`, an unknown slot costs what changing it costs beside looking; otherwise it costs looking alone, and may turn out
-    to be anything.
+    An unknown slot costs only a check, and may turn out to have any value. With `certain`, it also costs the change.
     """
 
     def __init__(
@@ -53,7 +53,7 @@ class SearchSpace:
         self.excluded: Mapping[FactRef, frozenset[Value | _Absent]] = {}
         self.listings = {name: deployment.listing(name) for name in LISTINGS}
         self.runs: dict[object, Outcomes] = {}
-        """What packs came to with other values; all spaces of one deployment may share it while their packs live."""
+        """A cache of pack outcomes by changed values. All spaces of one deployment may share it while their packs are alive."""
         self._now: dict[FactRef, Current] = {}
         self._options: dict[tuple[FactRef, bool], tuple[Option, ...]] = {}
         self._resetting: dict[str, tuple[Move, ...]] = {}
@@ -67,7 +67,7 @@ class SearchSpace:
         self.broken = frozenset(number for place, number in ground.by_rule if codes[place] == FALSE)
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | _Absent]]) -> SearchSpace:
-        """Return the space in which a slot cannot become a value, or, where `LOOKED` stands for it, cannot be looked at."""
+        """Return the space without these values for these slots. `LOOKED` excludes checking the slot."""
         other = SearchSpace(self.ground, self.deployment, self.model, self.keep, self.allow, self.certain, self.latitude)
         out = dict(self.excluded)
         for slot, value in excluded:
@@ -76,7 +76,7 @@ class SearchSpace:
         return other
 
     def held_now(self, slot: FactRef) -> Current:
-        """Return what the slot is now; for a listing `True` where it is complete."""
+        """Return a slot's current value; for a listing, `True` if it is complete."""
         if slot not in self._now:
             self._now[slot] = self._found(slot)
         return self._now[slot]
@@ -99,7 +99,7 @@ class SearchSpace:
         return move
 
     def options(self, slot: FactRef, reset: bool = False) -> tuple[Option, ...]:
-        """Return what a slot can become, one value of each class, cheapest first; `reset`: other work sets it anew."""
+        """Return a slot's options, one value per class, cheapest first. `reset`: other work resets it."""
         key = (slot, reset)
         found = self._options.get(key)
         if found is None:
@@ -107,7 +107,7 @@ class SearchSpace:
         return found
 
     def _shared(self, slot: FactRef, reset: bool) -> tuple[Option, ...]:
-        """Return the options, which all slots of a field share that are the same now, in all deployments of a ground."""
+        """Return the options, cached across all slots and deployments with the same field and current value."""
         field = slot[0]
         if slot in self.excluded or field in LISTINGS or field in self.keep or field in self.allow or slot in self._given:
             return self._made(slot, reset)
@@ -118,7 +118,7 @@ class SearchSpace:
         return known[key]
 
     def again(self, slot: FactRef) -> tuple[Option, ...]:
-        """Return what a slot can become where other work sets it anew; nothing where no work does."""
+        """Return a slot's options after a reset; none if no work resets it."""
         return self.options(slot, True) if self.resetters(slot) else ()
 
     def states(self, slot: FactRef) -> tuple[Current, ...]:
@@ -146,7 +146,7 @@ class SearchSpace:
         values = self.latitude.doubted.get(slot, self._values(slot) if listed is None else listed)
         stays = reset and now is not None and field not in OF_A_RELEASE and FIELDS[field].kind != "version"
         if stays and isinstance(now, int):
-            # As it is stands for all numbers that no document tells apart from it.
+            # The current number represents all that no document distinguishes from it.
             values = [now, *values]
         real = real and listed is None
         for value in values if reset or slot not in self.latitude.usual else ():
@@ -179,7 +179,7 @@ class SearchSpace:
 
     @staticmethod
     def _far(field: str, now: Current, value: Value | _Absent, reset: bool) -> int:
-        """Return how far a value is from what a slot is now. What is set anew stays as it is, or has the latest update of its release."""
+        """Return a value's distance from the current one. A reset slot prefers its current value, or the latest update."""
         if reset and field in OF_A_RELEASE:
             return -int(value) if isinstance(value, int) else 0
         return 0 if reset and value == now else 1 + steps(field, now, value)
@@ -197,9 +197,9 @@ class SearchSpace:
         return releases_for(slot[0], {**self.deployment.values, **next(nodes, {})})
 
     def _listed(self, slot: FactRef, reset: bool) -> list[Value | _Absent] | None:
-        """Return the values of a slot that exist for its product; `None` where no pack lists them.
+        """Return the values that exist for a slot's product, or `None` if no pack lists them.
 
-        Work that sets a version anew may bring another product, so all are tried; the rules of `with_releases` pick the right ones.
+        Work that resets a version may change the product, so all are tried; the rules of `with_releases` select the valid ones.
         """
         field, now, own = slot[0], self.held_now(slot), self._releases(slot)
         entries = (numbered_releases(field) if FIELDS[field].kind == "version" else ()) if reset else (own,) if own else ()
@@ -211,7 +211,7 @@ class SearchSpace:
         return list(dict.fromkeys([*self.allow.get(field, ()), *self.ground.wanted.get(field, ()), *values, *updates, *self._held(field)]))
 
     def _held(self, field: str) -> tuple[Value, ...]:
-        """Return the values that items have now, where they count: they may be made the same, or are values that nobody made up."""
+        """Return the items' current values, if they are valid targets: to make items equal, or as real versions and texts."""
         found = self._held_by.get(field)
         if found is None:
             counts = field in self.ground.compared or FIELDS[field].kind in ("version", "text")
@@ -221,11 +221,11 @@ class SearchSpace:
         return found
 
     def not_yet(self, field: str) -> frozenset[Value | _Absent]:
-        """Return the values of a field that are released after the day of the plan, without those that the user allows."""
+        """Return the values of a field that are released after the date of the plan, except those that the user allows."""
         return frozenset(self.model.not_yet.get(field, ())).difference(self.allow.get(field, ()))
 
     def _families(self, field: str) -> frozenset[object]:
-        """Return the families of what items are, where the field says what they are: another is of one of these too."""
+        """For an identifying field, return the families of its known values. An unknown item is assumed to be of one of them."""
         listing = FIELDS[field].listing
         if listing is None or field not in self.model.first:
             return frozenset()
@@ -234,7 +234,7 @@ class SearchSpace:
         return frozenset() if None in found else frozenset(found)
 
     def what_runs(self) -> tuple[FactRef, ...]:
-        """Return the slots that say what the deployment is and of which nobody knows anything, on no item: no plan counts on them."""
+        """Return the identifying slots that are unknown for every item. A plan never guesses them."""
         found: list[FactRef] = []
         for field in self.model.first:
             slots = self.slots_of((field,))
@@ -243,7 +243,7 @@ class SearchSpace:
         return tuple(found)
 
     def price(self, slot: FactRef, old: Current, new: Value | _Absent) -> Price:
-        """Return the price of one change; looking is part of it where nobody knows the old value."""
+        """Return the price of one change, including a check if the old value is unknown."""
         move = self.move(slot[0])
         looked = self.model.look if old is None else Price()
         releases = self._releases(slot)
@@ -251,7 +251,7 @@ class SearchSpace:
         return looked if move is None else looked.plus(self.model.price(move, old, new, far))
 
     def resetters(self, slot: FactRef) -> tuple[FactRef, ...]:
-        """Return the slots whose change sets this one anew."""
+        """Return the slots whose change resets this one."""
         if slot not in self._resetters:
             self._resetters[slot] = tuple(self._resetters_of(slot))
         return self._resetters[slot]
@@ -259,7 +259,7 @@ class SearchSpace:
     def _resetters_of(self, slot: FactRef) -> Iterable[FactRef]:
         field, owner = slot
         if field in LISTINGS or field in self.keep or self.latitude.usual.get(slot):
-            # What is kept stays as it is whatever other work is done, and so does what is ordinary.
+            # Kept and assumed values survive all other work.
             return
         for move in self._resetting.get(field, ()):
             if not self.ground.reads(move.field):
@@ -274,11 +274,11 @@ class SearchSpace:
             yield from (one for one in ((move.field, name) for name in by) if self.sets_anew(one) and self.options(one))
 
     def sets_anew(self, slot: FactRef) -> bool:
-        """Whether a value for the slot is work, which may set others anew: one that nobody knew is looked at, or was supposed."""
+        """Whether choosing a value is real work, which may reset other slots, rather than a check or an assumption."""
         return (self.held_now(slot) is not None or self.is_brought(slot)) and slot not in self.latitude.usual
 
     def is_brought(self, slot: FactRef) -> bool:
-        """Whether a slot that nobody knows is brought to a value, where others are looked at."""
+        """Whether an unknown slot is set to a value rather than checked."""
         return self.certain or slot in self.latitude.doubted
 
     def slots_of(self, fields: Iterable[str]) -> tuple[FactRef, ...]:
@@ -295,15 +295,15 @@ class SearchSpace:
         return changed(self.deployment, chosen, unset)
 
     def in_the_way(self, values: Mapping[str, Value | _Absent], listings: Listings) -> list[int]:
-        """Return the numbers of the requirements that keep the level from being reached, -1 where nobody speaks that must.
+        """Return the numbers of the unmet requirements, plus -1 if an issuer that must have an applicable requirement has none.
 
-        A requirement of which it is unknown whether it applies is in the way too unless it holds and its issuer speaks anyway; and so is
-        a rule of the model that a change breaks.
+        A requirement that may or may not apply is unmet too, unless it holds and another of its issuer surely applies. So is a
+        compatibility rule that a change breaks.
         """
         return self.left_by([compiled.run(values, listings) for compiled in self.ground.asked])
 
     def left_by(self, runs: Sequence[Outcomes]) -> list[int]:
-        """Return the same of what the packs came to, in the order of `Ground.asked`."""
+        """Return the unmet requirements from the outcomes of the packs, in the order of `Requirements.asked`."""
         found: list[int] = []
         speaking = dict.fromkeys(self.ground.speaking, False)
         harmless: dict[str, list[int]] = {}
@@ -327,4 +327,4 @@ class SearchSpace:
 
 
 NOBODY_SPEAKS = -1
-"""Stands among the numbers of requirements for: an issuer that must say something says nothing."""
+"""A pseudo requirement number: an issuer that must have an applicable requirement has none."""

@@ -1,4 +1,4 @@
-"""A step as it is carried out -> its words: the title, how it is done, who says so, and what is supported after it."""
+"""Describes a scheduled step: its title, instructions, sources and resulting status."""
 
 from __future__ import annotations
 
@@ -23,20 +23,20 @@ from supportable.plan.words import done_words, inside, named
 from supportable.policy.procedures import Source
 
 NAMED_MAX = 4
-"""So many nodes are named in a step; of more that are all there are, the number is."""
+"""The most nodes named in a step. If it covers all nodes and there are more, only their number is shown."""
 
 UPGRADES = frozenset(("update", "upgrade", "migration", "hypervisor", "other-hypervisor", "directory"))
-"""The kinds of work that need a vendor's procedure, as a new cluster does. For other work, the rule that asks for it is the document."""
+"""The kinds of work that need a vendor's procedure, as a new cluster does. Other work cites the rule that requires it."""
 
 NO_DOCUMENT = "No public vendor document was found for this step."
 NO_DOCUMENT_FOR_PATH = "No public vendor document was found for this upgrade path."
 
 
 class SaidStep(NamedTuple):
-    """A step: what to do, how, what it takes by our estimate, and what is supported after it; empty where that is said later.
+    """A step's title, instructions, estimate and resulting status (empty if a later step gives it).
 
-    `source` says who wants it done that way; where it is not `documented` by the vendor, `how` says so. `label` is its number as
-    it is shown, a letter for a step of another way.
+    `source` cites the procedure; if it is not `documented` by the vendor, `how` says so. `label` is the displayed number, or a letter
+    for an alternative step.
     """
 
     number: int
@@ -50,7 +50,7 @@ class SaidStep(NamedTuple):
 
 
 class StepWords:
-    """Words for the steps of one plan in their order, given the answer before it and the number of nodes. No instruction is repeated."""
+    """Describes the steps of one plan in order, without repeating an instruction."""
 
     def __init__(self, before: Answer, model: Model, nodes: int, *, machine: bool) -> None:
         self._before, self._model, self._nodes, self._machine = before, model, nodes, machine
@@ -58,7 +58,7 @@ class StepWords:
         self._said: dict[str, str] = {}
 
     def said(self, done: Done, number: int, phase: Sequence[Done], label: str = "") -> SaidStep:
-        """Return one of the steps of a phase in words."""
+        """Describe one step of a phase."""
         # A new cluster for a new release is built by the procedure for that release.
         leading = next((other for other in phase if other.beside and other.step.field == RELEASE), done) if done.beside else done
         procedure = done.procedure or (leading.procedure if done.step.field == SYSTEM else None)
@@ -112,7 +112,7 @@ class StepWords:
         return f"On {whom}: {inside(does)}" if names else does
 
     def after(self, answer: Answer) -> str:
-        """Return what is supported after a step."""
+        """Describe the status after a step."""
         until = f" until {day_in_words(answer.until)}" if answer.until else ""
         if answer.status == SUPPORTED:
             condition = f", if {joined(answer.conditions)}" if answer.conditions else ""
@@ -128,7 +128,7 @@ class StepWords:
         return printable(f"{still}{word}: {answer.findings[0].text}".rstrip("."))
 
     def _how(self, done: Done, label: str) -> Iterator[str]:
-        """Yield why a step is on the way, the commands of the rule that asks for it, and how its vendor wants it done."""
+        """Yield why an intermediate step is needed, the commands of the rule that requires it, and the vendor's procedure."""
         if done.path is not None and self._said.setdefault(done.path.why, label) == label:
             yield done.path.why
         if done.optional:
@@ -144,16 +144,16 @@ class StepWords:
         step, fixes = done.step, self._fixes
         about = (rule for rule in step.needed if step.field in fields_required(rule.clause, rule.pack))
         found = (fixes.get(rule.clause.id, rule.clause.fix) for rule in about)
-        # What fixes the old node says nothing of one that replaces it.
+        # A fix for the old node does not apply to its replacement.
         replaced = step.field in (SYSTEM, RELEASE, ROLE) and (done.beside or done.procedure is not None)
         fix = "" if replaced else next((printable(text) for text in found if text and "`" in text and "{" not in text), "")
         if step.field in ("nodes.hypervisor", "cluster.shared_storage") and not fix:
-            # The way out that a clause names may be smaller than any that can be planned.
+            # A clause's own fix may be smaller than any change that can be planned.
             return next((f"Alternatively: {printable(fixes[rule.clause.id])}" for rule in step.needed if rule.clause.id in fixes), "")
         return fix
 
     def _topic_fixes(self, step: Step) -> Iterator[str]:
-        """Yield the fixes of the rules that ask for a step on a topic; one that meets a rule's condition is another way."""
+        """Yield the fixes of the rules that require a step on a topic. A fix that keeps the topic is shown as an alternative."""
         for rule in (rule for rule in step.needed if rule.clause.id in self._fixes):
             required = fields_required(rule.clause, rule.pack)
             yield ("Alternatively: " if required and step.field not in required else "") + printable(self._fixes[rule.clause.id])
@@ -164,15 +164,15 @@ def _cited(source: Source) -> str:
 
 
 def _rules_asking(step: Step) -> Iterator[str]:
-    """Yield the document of the first rule that asks for a step."""
+    """Yield the document of the first rule that requires a step."""
     documents = (document for rule in step.needed for document in rule.pack.documents if document.id == rule.clause.citation.document)
     if (first := next(documents, None)) is not None:
         yield f"required by {_cited(Source(first.title, first.address or ''))}"
 
 
 def _along(along: Iterable[Step]) -> str:
-    """Return what else comes with a step, in words that follow its value: an update as part of the name, the rest in brackets."""
-    # Versions of parts come with the release; the reasons name them.
+    """Describe the changes that come with a step, as a suffix: an update as part of the name, the rest in brackets."""
+    # Component versions come with the release; the details list them.
     steps = [step for step in along if FIELDS[step.field].kind != "version" and step.values[0] not in (0, ABSENT)]
     words = {step.field: f".{step.values[0]}" if step.field == MINOR else done_words("", step.field, step.values[0]) for step in steps}
     updates = "".join(name if field == MINOR else f" {name}" for field, name in words.items() if field in UPDATES_OF)

@@ -1,7 +1,7 @@
-"""What a search came to -> a plan that somebody can follow: steps with prices and reasons, what stands after them, and why not less.
+"""Turns a search result into a plan: steps with prices and reasons, the verdicts after them, and why nothing is cheaper.
 
-In: a `Planner` and what it found. Out: `Plan`. What one would get wrong: a plan counts on what nobody looked at, as far as it says so: a
-step that looks names every value with which the plan leads on, and what it would cost to bring the fact there.
+A plan may rely on unknown facts, but says so: a step that checks a fact lists every value with which the plan still works, and the cost
+of changing the fact otherwise.
 """
 
 from __future__ import annotations
@@ -23,19 +23,19 @@ from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict, judge
 
 KEPT, ALLOWED = "excluded by --keep", "restricted by --allow"
-"""Why a fact that the user wants so cannot be changed."""
+"""The reasons why a user's constraint prevents a change."""
 
 OTHERS_MAX = 8
-"""How many plans of the same cost are told beside the first."""
+"""The most alternatives with the same cost that are listed."""
 
 
 class Step(NamedTuple):
-    """One piece of work, over all items for which it is the same.
+    """One piece of work, for all items on which it is the same.
 
-    `kind`: `look` (nobody knew; the plan leads on with `values`, not with `other_values`), `change`, `choose` (other work sets it anew,
-    and it must come out as `values` say), or `first` (what runs, which nobody knows: the plan depends on it, whatever it turns out to be).
-    `unusual`: it counts on what seldom turns out so. `otherwise` is what it costs to bring a fact there that turns out otherwise, `None`
-    where nothing does. `needed` are the requirements that are in the way without the step.
+    `kind` is `look` (check an unknown fact; the plan works with `values` but not with `other_values`), `change`, `choose` (other work
+    resets it, and it must get one of `values`) or `first` (an identifying fact that must be known before planning). `unusual`: it relies
+    on an unusual value. `otherwise` is the price of changing a fact that turns out differently, or `None` if it cannot be changed.
+    `needed` are the requirements that are unmet without the step.
     """
 
     kind: str
@@ -53,7 +53,7 @@ class Step(NamedTuple):
 
 
 class Way(NamedTuple):
-    """One plan: its steps, what they cost, the choice of values behind them, and the deployment after it with its verdicts."""
+    """One alternative: its steps and cost, the chosen values, and the resulting deployment with its verdicts."""
 
     steps: tuple[Step, ...]
     price: Price
@@ -64,7 +64,7 @@ class Way(NamedTuple):
 
 
 class Obstacle(NamedTuple):
-    """A fact that a clause asks about, and why it cannot be changed, or what it could become; `later`: what is released only on a day."""
+    """A fact that a clause reads, with why it cannot be changed or what it could become. `later` are unreleased values."""
 
     field: str
     items: tuple[str, ...]
@@ -75,20 +75,20 @@ class Obstacle(NamedTuple):
 
 
 class Blocked(NamedTuple):
-    """A requirement of the smallest set that cannot be met together, and the facts that stand in the way."""
+    """A requirement from the smallest set that cannot all be met, and the facts that block it."""
 
     requirement: Requirement
     obstacles: tuple[Obstacle, ...]
 
 
 class Plan(NamedTuple):
-    """The answer for one deployment.
+    """The search result for one deployment.
 
-    `now` are the verdicts before; `met`: nothing is to be done. `ways` cost the same, cheapest there is where `proven`; there are none
-    where there is no way, where none was found, and where no document says anything now and nobody named an issuer. `at_least`: no
-    way costs less. `core` cannot be met together for less than the ways cost (at all, where there is none); `core_smallest`: no
-    smaller set is like that. `issuers` are those that were named. `first` is what must be known before anything can be planned.
-    `minding` are the customer's duties that apply before or after the changes of the first way, those of a support case left out.
+    `now` are the current verdicts; `met`: no change is needed. `ways` are alternatives with equal cost, the lowest possible if `proven`.
+    There are none if no plan exists, none was found, or no document applies and no issuer was named. `at_least` is a lower bound on the
+    cost. `core` cannot all be met more cheaply, or at all if there is no plan; `core_smallest`: no smaller such set exists. `issuers`
+    are those that the user named. `first` must be known before planning. `minding` are the customer's duties before or after the
+    changes, except those in a support case.
     """
 
     deployment: Deployment
@@ -109,10 +109,10 @@ class Plan(NamedTuple):
 def plan_of(
     planner: Planner, packs: Sequence[Compiled], found: Found | None = None, *, first: Sequence[str] = (), reasons: bool = True
 ) -> Plan:
-    """Return the plan for the space of a planner; `packs` are all that the verdicts before and after are made of.
+    """Return the plan for a planner's space. `packs` are used for the verdicts before and after.
 
-    `found` is what the planner found, where it was asked already; `first` are fields without which nothing is planned unless something
-    fails. Without `reasons` neither other ways of the same cost are looked for, nor what forbids a cheaper one.
+    `found` is the search result, if already known. `first` are fields that must be known before planning, unless something fails.
+    Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
     level, named = space.ground.level, space.ground.named
@@ -136,7 +136,7 @@ def plan_of(
     if not in_the_way:
         return plan._replace(met=True)
     if not named and not any(one.applies for one in now):
-        # To change a deployment so that somebody has a say about it is not what anybody asked for.
+        # The user did not ask for changes that merely make some policy apply.
         return plan
     unknown = tuple(_first(planner, planner.first()))
     if unknown:
@@ -193,7 +193,7 @@ def way_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: S
 
 
 def _first(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
-    """Yield what is to be found out before anything is planned, a step a field."""
+    """Yield the facts that must be known before planning, one step per field."""
     space = planner.space
     alike: dict[str, list[FactRef]] = {}
     for slot in slots_asked:
@@ -223,10 +223,10 @@ _ORDER = ("look", "change", "choose")
 
 
 def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
-    """Return the steps of a choice: looks first, then changes with what they set anew, in the order of the catalogue of fields."""
+    """Yield the steps of a choice: checks, then changes, then reset fields, each in catalogue order."""
     alike: dict[tuple[int, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     order = {field: number for number, field in enumerate((*LISTINGS, *in_order({field for field, _ in choice})))}
-    # What is ordinary comes with the work, or is so already.
+    # Assumed values need no step: they already hold, or come with the work.
     for slot in sorted((one for one in choice if one not in planner.space.latitude.usual), key=lambda one: order[one[0]]):
         kind = _kind(planner, choice, slot)
         values = _leading_on(planner, choice, slot) if kind == "look" else (choice[slot],)
@@ -243,7 +243,7 @@ def _kind(planner: Planner, choice: Choice, slot: FactRef) -> str:
 
 
 def _leading_on(planner: Planner, choice: Choice, slot: FactRef) -> tuple[Value | _Absent, ...]:
-    """Return the values of a slot with which the plan leads on, the others as they are chosen."""
+    """Return the values of a slot with which the rest of the choice still works."""
     if slot[0] in LISTINGS:
         return (True,)
     values = planner.space.ground.values(slot[0])
@@ -317,7 +317,7 @@ def _blocked(planner: Planner, number: int) -> Blocked:
 
 
 def _later(planner: Planner, slot: FactRef) -> tuple[tuple[Value, str], ...]:
-    """Return the values of the same family that are released after the day of the plan, soonest first."""
+    """Return the values of the same family that are released after the date of the plan, earliest first."""
     (field, _), now, model = slot, planner.space.held_now(slot), planner.space.model
     alike = (one for one in model.not_yet.get(field, ()) if now is not None and family(field, one) == family(field, now))
     return tuple(sorted(((one, model.released[field][one]) for one in alike), key=lambda pair: (pair[1], str(pair[0]))))

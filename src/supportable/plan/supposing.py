@@ -1,7 +1,7 @@
-"""A judgement -> what a plan is made on: known facts, with what is ordinary in place of what nobody said.
+"""Builds the starting point of a plan: the known facts, with assumptions in place of missing ones.
 
-In: strict verdicts with the packs behind them, as for the answer. Out: `Footing`. What one would get wrong: a supposed fact is nobody's
-work, so it may come to whatever else is ordinary there; and a single machine stands for two alike, one of which has no name.
+An assumed fact may change to any other usual value at no cost. If only one node of a cluster is known, an identical placeholder
+represents the others.
 """
 
 from __future__ import annotations
@@ -36,21 +36,21 @@ from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Judgement
 
 ANOTHER = "another node"
-"""The name of a node that stands for those beside the only one that was named."""
+"""The name of the placeholder for the nodes other than the only named one."""
 
 STAND_INS = frozenset((UNNAMED, ANOTHER))
-"""Names of nodes that nobody named."""
+"""The names of placeholder nodes."""
 
 
 Ordinary = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
-"""By field, the slots that nobody gave, each with the defaults that fit it now or after a change."""
+"""For each field, the slots without a stated value, each with the defaults that apply now or after a change."""
 
 
 class Footing(NamedTuple):
-    """What a plan is made on.
+    """The starting point of a plan.
 
-    `deployment` has every named node and what is ordinary. `asked` are fields of which nothing is supposed, `doubted` those that a plan
-    brings to what is ordinary; `first` are those that must be known before anything is planned.
+    `deployment` has every named node and the assumed values. Nothing is assumed for the `asked` fields. A plan sets the `doubted` ones
+    to their usual value. `first` must be known before planning.
     """
 
     ground: Ground
@@ -64,9 +64,9 @@ class Footing(NamedTuple):
 def footing_of(
     judgement: Judgement, model: Model, wanted: Collection[str] = (), certain: bool = False, *, memory: Memory | None = None
 ) -> Footing:
-    """Return what a plan for a judged deployment is made on; nothing is supposed of the `wanted` fields.
+    """Return the starting point for a judged deployment. Nothing is assumed for the `wanted` fields.
 
-    With `certain`, what is often not as usual is not left to chance: the plan brings it there.
+    With `certain`, the plan sets the fields whose assumed values are often wrong.
     """
     ground = ground_of(judgement)._replace(memory=memory)
     known = judgement.deployment
@@ -87,13 +87,13 @@ def footing_of(
 
 
 SETTINGS = ("setting", "cluster-setting", "offline-setting", "update")
-"""The kinds of work that are small enough to do without a look whether they are needed."""
+"""The kinds of work that are small enough to do without first checking whether they are needed."""
 
 
 def _doubted(known: Deployment, model: Model, certain: bool) -> Iterator[str]:
-    """Yield the fields that may well not be as is usual, for something that belongs to them is known not to be.
+    """Yield the fields whose default is doubtful, because a related field is known to differ from its default.
 
-    Where fencing is switched off, nobody has needed a device.
+    For example, a cluster with fencing disabled may have no fencing device.
     """
     around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
     for entry in defaults():
@@ -101,7 +101,7 @@ def _doubted(known: Deployment, model: Model, certain: bool) -> Iterator[str]:
             continue
         if not any(fits(entry.when, values) for values in around):
             continue
-        # Only what was switched says that somebody meant it: a number may have other reasons.
+        # Only a switch shows intent; an unusual number may have other reasons.
         switched = [(field, values[field]) for values in around for field in entry.values if isinstance(values.get(field), bool)]
         odd = any(value not in entry.usual(field) for field, value in switched)
         for field in entry.values if odd or certain else ():
@@ -111,7 +111,7 @@ def _doubted(known: Deployment, model: Model, certain: bool) -> Iterator[str]:
 
 
 def _spread(known: Deployment, settled: Settled, wanted: Collection[str]) -> Deployment:
-    """Return the settled deployment with every node that was named, for the answer looks at one of each kind."""
+    """Expand the settled deployment to all named nodes, because the answer keeps only one node of each kind."""
     nodes = settled.deployment.listing("nodes")
     kinds = dict(zip(dict.fromkeys(map(_kind, known.listing("nodes").items)), nodes.items, strict=False))
     items = [kinds[_kind(one)]._replace(name=one.name) for one in known.listing("nodes").items] or list(nodes.items)
@@ -124,7 +124,7 @@ def _spread(known: Deployment, settled: Settled, wanted: Collection[str]) -> Dep
 
 
 def _with_one_system(items: list[Item]) -> list[Item]:
-    """Return nodes of which those without a known system have that of the others, and not whichever would spare a plan work."""
+    """Give nodes with an unknown operating system that of the others, rather than whichever would make the plan cheapest."""
     known = {one.values[SYSTEM] for one in items if SYSTEM in one.values}
     release = known.pop() if len(known) == 1 else None
     if not isinstance(release, str):
@@ -149,7 +149,7 @@ def _without(item: Item, wanted: Collection[str]) -> Item:
 
 
 def latitude_of(footing: Footing, ground: Requirements) -> Latitude:
-    """Return what a plan on this footing may leave as it is: what the documents leave open already, and what was bought."""
+    """Return the exceptions for a search: requirements that are already unknown, those lifted by extended support, and assumed slots."""
     deployment = footing.deployment
     listings, unknown, lifted = listings_of(deployment), list[int](), list[int]()
     failed: list[tuple[int, Judged]] = []
@@ -163,7 +163,7 @@ def latitude_of(footing: Footing, ground: Requirements) -> Latitude:
         if failures(deployment, [judged], [offer for offer in offers if day_of(offer.pack) == day_of(judged.pack)])[0].bought:
             lifted.append(number)
     return Latitude(
-        # What a plan does not leave to chance is to be met.
+        # Requirements on doubted fields must be met.
         open=frozenset(number for number in unknown if footing.doubted.isdisjoint(ground.requirements[number].fields)),
         lifted=frozenset(lifted),
         usual=dict(_usual(footing, ground)),
@@ -172,7 +172,7 @@ def latitude_of(footing: Footing, ground: Requirements) -> Latitude:
 
 
 def _brought(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
-    """Yield the unknown slots that a plan brings to what is ordinary, with that."""
+    """Yield the unknown slots that a plan sets to a usual value, with those values."""
     deployment = footing.deployment
     for entry in defaults() if footing.doubted else ():
         for field in [one for one in entry.values if entry.question and one in footing.doubted]:
@@ -182,7 +182,7 @@ def _brought(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, 
 
 
 RELEASES = ("workload.release", "nodes.os.release")
-"""What a plan changes most: what is ordinary for another release is ordinary after it."""
+"""The fields that plans change most often. After such a change, the new release's defaults apply."""
 
 
 def _ordinary(deployment: Deployment) -> Ordinary:
@@ -194,7 +194,7 @@ def _ordinary(deployment: Deployment) -> Ordinary:
         fitting: dict[object, tuple[Default, ...]] = {}
         for name, facts, kind, around in nodes if FIELDS[field].listing == "nodes" else whole:
             fact = facts.get(field)
-            # What only follows changes with what it follows from, and by no work of its own.
+            # A derived fact changes with its inputs, without work of its own.
             if fact is not None and not is_supposed(fact) and not (field in _following() and follows(field, fact)):
                 continue
             if kind not in fitting:
@@ -205,12 +205,12 @@ def _ordinary(deployment: Deployment) -> Ordinary:
 
 
 def _usual(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
-    """Yield the slots that nobody gave and that are ordinary, now or after a change, each with all that is ordinary there."""
+    """Yield the slots that have a default now or after a change, each with all its usual values."""
     deployment = footing.deployment
     for field, slots in footing.ordinary.items():
         if not ground.reads(field) or field in footing.asked:
             continue
-        # What nodes have to have in common is what another one has.
+        # If nodes must match, another node's value is usual too.
         owners = deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,)
         others = [other.values[field] for other in owners if field in other.values] if field in ground.compared else []
         for slot, entries in slots:
@@ -224,7 +224,7 @@ def _usual(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, tu
 
 @per_catalogue
 def _defaults_apart_from(changing: tuple[str, ...]) -> dict[str, list[Default]]:
-    """Return the defaults of each field, whatever becomes of the `changing` fields."""
+    """Return the defaults of each field, ignoring their conditions on the `changing` fields."""
     found: dict[str, list[Default]] = {}
     for entry in defaults():
         for field in (name for name in entry.values if name in FIELDS):
@@ -240,12 +240,12 @@ def _apart_from(changing: Collection[str], when: Condition) -> Condition:
 
 @per_catalogue
 def _following() -> frozenset[str]:
-    """Return what may follow from a fact that plans change. A machine on a hypervisor stays virtual, whatever that would avoid."""
+    """Return the fields derived from facts that plans change. A machine on a hypervisor stays virtual, even if that breaks a rule."""
     return frozenset(rule.field for rule in rules() if any(field in (*RELEASES, "cluster.service") for field, _ in rule.when))
 
 
 def _values(entry: Default, field: str, ground: Requirements) -> Iterable[Value | _Absent]:
-    """Return what an entry calls ordinary; where that is whatever the documents ask for, the values that they name."""
+    """Return a default's usual values; for `as-required`, the values that the documents name."""
     if entry.values[field] is AS_REQUIRED:
         return [value for value in ground.values(field) if not ground.made_up(field, value)]
     return entry.usual(field)

@@ -1,7 +1,6 @@
-"""What a user wants of a deployment beside a level -> a pack of its own, that a plan has to meet like any other.
+"""Turns the `--want` values into a pack that a plan must satisfy like any other.
 
-In: values by field. Out: a compiled pack of the issuer `you`, one requirement a field, that applies to everything. What one would get
-wrong: a field of a listing is wanted of every item.
+The pack has the issuer `you` and one requirement per field. A field of a listing is required for every item.
 """
 
 from __future__ import annotations
@@ -21,7 +20,7 @@ from supportable.policy.compile import Compiled, compile_pack
 
 
 def wanted(values: Mapping[str, tuple[Value | _Absent, ...]]) -> Compiled:
-    """Return the pack that asks for one of these values of each field."""
+    """Return the pack that requires one of these values for each field."""
     tiers = (
         Tier(id="wanted", label="as wanted", level=Level.FULL, why=""),
         Tier(id="not", label="not as wanted", level=Level.UNSUPPORTED, why=""),

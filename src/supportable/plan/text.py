@@ -1,6 +1,6 @@
-"""A plan -> one screen of text: the answer, what to do in which order, what is supported after it, what to find out before.
+"""Renders a plan as short text: the answer, the ordered steps, the resulting status, and what to check first.
 
-The reasons, prices and other ways are in `full`; the path step by step is there, too.
+`full` adds the reasons, prices, alternatives and the detailed rollout.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ MINDING_MAX = HOW_MAX = 3
 ORDINARY_LINES = 3
 ESTIMATES = "Times and risks are our estimates."
 _ROOM = 80
-"""Columns that the words around the assumptions need."""
+"""The columns taken by the text around the assumptions."""
 
 _TEXT = 5
 """Columns before the text of a step."""
 
 
 def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
-    """Return the report; `whole`: with all assumptions and sources, and without what says where more is."""
+    """Return the report. `whole` adds all assumptions and sources, and drops the pointers to `--full`."""
     said = said_of(planned)
     room = width - len(said.name) - len(said.day)
     lines = [f"{said.name}{' ' * room}{said.day}" if room > 1 else f"{said.name}, {said.day}"]

@@ -1,4 +1,4 @@
-"""A choice of a search -> one that costs the same and changes less: what other work sets anew stays as it is wherever it may."""
+"""Simplifies a choice without changing its cost: reset fields keep their current values where possible."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from supportable.verdict.deciding import FactRef
 
 
 def tidied(planner: Planner, choice: Choice) -> Choice:
-    """Return a choice that costs the same, without values that nothing asks for, and with one value for all items where one will do."""
+    """Return a choice with the same cost, without unneeded values, and with one value for all items where possible."""
     space, anew = planner.space, planner.anew(choice)
     free = [slot for slot in choice if any(by in anew for by in space.resetters(slot))]
     for slot in (*(one for one in choice if one in space.latitude.usual), *free):
@@ -30,7 +30,7 @@ def tidied(planner: Planner, choice: Choice) -> Choice:
 
 
 def _alike(planner: Planner, choice: Choice) -> Choice:
-    """Return the choice with one value for all items that are changed, and of numbers the nearest, where that costs the same."""
+    """Give all changed items the same value, and numbers the nearest one, if that costs the same."""
     space, changed = planner.space, planner.anew(choice)
     for field in dict.fromkeys(slot[0] for slot in changed):
         slots = [slot for slot in changed if slot[0] == field]
@@ -48,7 +48,7 @@ def _alike(planner: Planner, choice: Choice) -> Choice:
 
 
 def _settled(planner: Planner, choice: Choice) -> Choice | None:
-    """Return the choice where nothing is in its way, with one more ordinary value where that is all it takes."""
+    """Return the choice if it meets all requirements, adding one usual value if that suffices; otherwise `None`."""
     left = planner.in_the_way_of(choice)
     if not left:
         return choice
@@ -61,9 +61,9 @@ def _settled(planner: Planner, choice: Choice) -> Choice | None:
 
 
 def _likely(planner: Planner, slots: Sequence[FactRef]) -> Iterable[Value | _Absent]:
-    """Return what all of these slots could come out with: what they are now, then what the documents name.
+    """Return the values that all these slots could take: their current ones first, then those that documents name.
 
-    A number or version says nothing of another release than its own.
+    A current number or version is skipped, because it does not carry over to another release.
     """
     if not slots:
         return ()

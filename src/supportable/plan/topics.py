@@ -1,4 +1,4 @@
-"""The moves by which a plan gives up a topic, or changes its number."""
+"""The moves by which a plan stops using a topic, or changes its quantity."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ WORK = "change-of-use"
 
 
 def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack]) -> Model:
-    """Return the model with a move for each topic of which it says nothing; the packs hold the clauses about these topics."""
+    """Add a move for each topic that the model does not mention. The packs contain the clauses about these topics."""
     if not topics:
         return model
     conditions = (part for pack in packs for clause in pack.clauses if clause.part_of for part in conditions_read(clause, pack.matrices))

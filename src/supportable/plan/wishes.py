@@ -1,4 +1,4 @@
-"""What somebody typed after `--keep`, `--allow` and `--want` -> fields and values, read for the product that is there."""
+"""Parses the arguments of `--keep`, `--allow` and `--want` into fields and values of the installed product."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Allowed = Mapping[str, tuple[Value | _Absent, ...]]
 
 
 def field_named(text: str) -> str:
-    """Return the name of a field; raise `UsageError` for another word."""
+    """Return a field name, or raise `UsageError` if it is unknown."""
     if text not in FIELDS:
         near = nearest(text, FIELDS)
         hint = f"did you mean `{near}`? " if near else ""
@@ -25,7 +25,7 @@ def field_named(text: str) -> str:
 
 
 def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, deployment: Deployment | None = None) -> Allowed:
-    """Return what `FIELD=VALUE,VALUE` gives to an option, by field; raise `UsageError` for what is none, or is of a field that is kept.
+    """Parse `FIELD=VALUE,VALUE` arguments. Raise `UsageError` for an invalid one, or one for a field in `keep`.
 
     Values are identifiers or names. With a `deployment`, a bare `2025` is that release of its product.
     """
@@ -76,7 +76,7 @@ def _understood(field: Field, text: str, known: Mapping[str, Value]) -> Value | 
 
 
 def _family(field: Field, known: Mapping[str, Value]) -> tuple[str, ...]:
-    """Return the releases of the product that is there; nothing for a field without families."""
+    """Return the releases of the installed product; none for a field without families."""
     product = known.get("workload.product") if field.name == RELEASE else None
     families = zip(field.family_names, field.families, strict=False)
     return next((tuple(values) for name, values in families if name == product or known.get(field.name) in values), ())

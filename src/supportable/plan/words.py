@@ -1,7 +1,6 @@
-"""A plan -> what a page says of it, as plain values: the words and numbers that every format dresses.
+"""Builds the details of a plan that every format shows: steps with their rules and costs, alternatives, and blockers.
 
-In: a `Planned`. Out: `Page`; every text in it is printable and not yet escaped for any format. Machines for which a step is the same stand
-together.
+All text is printable but not escaped. Machines with the same step are grouped.
 """
 
 from __future__ import annotations
@@ -33,7 +32,7 @@ _WORST_FIRST = ("unsupported", "limited", "undecided", "full", "silent")
 
 
 class RequirementLines(NamedTuple):
-    """A clause that asks for something: who, its id, its words or ours, and where it stands."""
+    """A clause for display: its issuer, id, quotation, summary and location."""
 
     issuer: str
     clause: str
@@ -43,7 +42,7 @@ class RequirementLines(NamedTuple):
 
 
 class StepLines(NamedTuple):
-    """One step in words: what to do, what is there now (one line a value, with its places), what must turn out, and what it costs."""
+    """A step for display: what to do, the current values with their sources, what it assumes, and its cost."""
 
     number: int
     kind: str
@@ -55,16 +54,16 @@ class StepLines(NamedTuple):
     otherwise: str
     asked_by: tuple[RequirementLines, ...]
     mended: bool = False
-    """Whether the plan leads on where a look turns out otherwise."""
+    """Whether the plan can continue if a check finds an unexpected value."""
 
     @property
     def costs(self) -> str:
-        """What it costs as a sentence of its own."""
+        """The cost as a separate phrase."""
         return self.cost if self.kind == "choose" else f"costs {self.cost}"
 
 
 class WayLines(NamedTuple):
-    """One plan in words; `differs` says how it differs from the first."""
+    """An alternative for display. `differs` lists the steps that the first one lacks."""
 
     cost: str
     steps: tuple[StepLines, ...]
@@ -73,14 +72,14 @@ class WayLines(NamedTuple):
 
 
 class Obstruction(NamedTuple):
-    """A clause of the smallest set that cannot be met together, and the facts in its way."""
+    """A clause from the smallest set that cannot all be met, and the facts that block it."""
 
     ground: RequirementLines
     facts: tuple[str, ...]
 
 
 class BeforeAndAfter(NamedTuple):
-    """What an issuer says now and after the first way, and each as a state of pictures: a level, `undecided` or `silent`."""
+    """An issuer's verdict before and after the plan, each also as a diagram state: a level, `undecided` or `silent`."""
 
     issuer: str
     now: str
@@ -90,7 +89,7 @@ class BeforeAndAfter(NamedTuple):
 
 
 class Page(NamedTuple):
-    """All that is said of a plan, in the order in which it is said."""
+    """The details of a plan, in display order."""
 
     name: str
     asked: str
@@ -110,17 +109,17 @@ class Page(NamedTuple):
 
     @property
     def head(self) -> str:
-        """The deployment, and what was asked about it."""
+        """The deployment and the target."""
         return f"{self.name}, {self.asked}"
 
     @property
     def core_head(self) -> str:
-        """What is said of the clauses below a title that asks why."""
+        """The reason together with its heading, for formats that have no separate one."""
         return f"why there is no {'cheaper ' if self.ways else ''}plan: {self.core_reason}"
 
 
 def page_of(planned: Planned) -> Page:
-    """Return what is said of a plan."""
+    """Return the details of a plan."""
     plan, model = planned.plan, planned.model
     whom = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     first = plan.ways[0] if plan.ways else None
@@ -145,7 +144,7 @@ def page_of(planned: Planned) -> Page:
 
 
 WHAT_RUNS = ("workload.product", "workload.release", "cluster.service", "nodes.os.release")
-"""What everything else is asked by: a plan that counts on one of these is about another deployment if it turns out otherwise."""
+"""The fields that identify a deployment. If one of them turns out differently, the whole plan is invalid."""
 
 
 def _counts_on(way: Way | None, looks: int) -> str:
@@ -167,7 +166,7 @@ def _standings(before: Sequence[Verdict], after: Sequence[Verdict]) -> Iterator[
 
 
 def worst_of(states: Iterable[str]) -> str:
-    """Return the worst of some states, as pictures name them; what says nothing counts least."""
+    """Return the worst of some diagram states. `silent` ranks last."""
     return min(states, key=_WORST_FIRST.index, default="silent")
 
 
@@ -286,7 +285,7 @@ def _must(step: Step) -> str:
 
 
 def _asked(step: Step) -> str:
-    """Return who asks about what runs: nearly every clause does, so that their names would say nothing."""
+    """Count the unmet clauses that read an identifying field, by issuer. Nearly all do, so their ids would not help."""
     asking = Counter(one.pack.issuer for one in step.needed if one.pack.issuer)
     return f"needed by {counted(asking.total(), 'unmet rule')}: " + ", ".join(f"{number} from {who}" for who, number in asking.items())
 
@@ -300,7 +299,7 @@ def _otherwise(step: Step) -> str:
 
 
 def _obstruction(blocked: Blocked, facts: bool) -> Obstruction:
-    """Return a clause of the set; what stands in its way is told where there is no way, for otherwise the steps say it."""
+    """Describe a blocking clause. Its facts are listed only if there is no plan; otherwise the steps show them."""
     if not facts:
         return Obstruction(ground_of(blocked.requirement), ())
     return Obstruction(
@@ -318,11 +317,11 @@ def _obstacle(one: Obstacle) -> str:
 
 
 MINDING = "During this work, the customer"
-"""The title over duties, which each goes on with."""
+"""The heading above the duties; each duty continues the sentence."""
 
 
 def ground_of(asked: Requirement | Finding) -> RequirementLines:
-    """Return a clause, or a rule of the model, with its words and its place."""
+    """Return a clause, or a rule of the cost model, for display."""
     clause, pack = asked.clause, asked.pack
     if not clause.citation.document:
         return RequirementLines(
@@ -342,7 +341,7 @@ def _parts(price: Price) -> str:
 
 
 def done_words(does: str, field: str, value: Value | _Absent) -> str:
-    """Return a piece of work in words, with the name of the value that it leads to; what is no name stands with the meaning of its field.
+    """Fill a step's description with its target value. Without a description, a bare value is prefixed with its field's meaning.
 
     >>> done_words("Upgrade to {value}", "nodes.os.release", "rhel-9"), done_words("", "workload.service_pack", 3)
     ('Upgrade to RHEL 9', 'SP3')
@@ -360,7 +359,7 @@ def done_words(does: str, field: str, value: Value | _Absent) -> str:
 
 
 def inside(sentence: str) -> str:
-    """Return a sentence as part of another: its first word small, unless it is a name.
+    """Lower-case the first letter of a sentence, unless it starts an abbreviation.
 
     >>> inside("End live migration"), inside("SBD in use: yes")
     ('end live migration', 'SBD in use: yes')
@@ -369,12 +368,12 @@ def inside(sentence: str) -> str:
 
 
 def named(items: Iterable[str]) -> list[str]:
-    """Return the names of items, without those that stand for nodes that nobody named."""
+    """Return the names of items, without placeholder nodes."""
     return [printable(one) for one in items if one not in STAND_INS and not re.fullmatch(r"\(\d+\)", one)]
 
 
 def value_words(value: Value | _Absent) -> str:
-    """Return a value as a deployment file writes it; one that only stands for others in words."""
+    """Format a value as in a deployment file, or describe it if it only represents other values."""
     if value is ABSENT:
         return "none"
     if isinstance(value, bool):
@@ -386,7 +385,7 @@ def value_words(value: Value | _Absent) -> str:
 
 
 def turning_out(step: Step) -> str:
-    """Return with which outcomes of a look a plan leads on: as a bound where they lie together in their order, or by the fewer words."""
+    """Describe the results of a check with which the plan works: as a range if possible, otherwise by the shorter list."""
     good, bad, field = step.values, step.other_values, FIELDS[step.field]
     if not bad:
         return "any known value"
@@ -401,7 +400,7 @@ def turning_out(step: Step) -> str:
 
 
 def _bound(field: Field, good: Sequence[Value | _Absent], bad: Sequence[Value | _Absent]) -> str:
-    """Return good values as a range, empty where they are none; only numbers and versions are told so, for their values are examples."""
+    """Describe the good values as a range, or return nothing. Only for numbers, versions and dates, whose values are samples."""
     if field.kind not in ("integer", "version", "date") or len(good) < 2:
         return ""
     ranked = sorted((field.order_key(one), one in good, one) for one in (*good, *bad) if one is not ABSENT)
@@ -427,7 +426,7 @@ def either(values: Iterable[Value | _Absent]) -> str:
 
 
 def of(items: Sequence[str]) -> str:
-    """Return of which items."""
+    """Return the suffix " of ITEMS", or nothing if no item has a name."""
     return f" of {_named(items)}" if named(items) else ""
 
 

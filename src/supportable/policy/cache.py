@@ -1,4 +1,4 @@
-"""The cache that keeps packs parsed and compiled between two runs of the command."""
+"""Caches parsed and compiled packs between runs."""
 
 from __future__ import annotations
 
@@ -36,14 +36,14 @@ class _SortedSet:
 
 
 def _save_compiled(entries: Entries, name: str, compiled: Compiled, rest: object) -> None:
-    """Keep a compiled pack without its topic rules. Marshalled code serves one Python only, so its text is kept beside it."""
+    """Store a compiled pack without its topic rules. Marshalled code is specific to a Python version, so the source is stored too."""
     constants = {key: _SortedSet(value) if isinstance(value, frozenset) else value for key, value in compiled.constants.items()}
     entries.save(f"{name}-source", compiled.source)
     entries.save(name, (compiled.pack._replace(topic_rules=()), constants, _PYTHON, marshal.dumps(compiled.code), rest))
 
 
 def _load_compiled(entries: Entries, name: str) -> tuple[Compiled, Anything] | None:
-    """Return the compiled pack of an entry and what was kept with it, or `None`."""
+    """Return an entry's compiled pack and its extra data, or `None`."""
     try:
         pack, constants, python, dumped, rest = entries.load(name)
         if python != _PYTHON:
@@ -51,7 +51,7 @@ def _load_compiled(entries: Entries, name: str) -> tuple[Compiled, Anything] | N
             entries.save(name, (pack, constants, _PYTHON, dumped, rest))
         code = marshal.loads(dumped)  # noqa: S302 - only from a trusted file
         return Compiled(pack=pack, code=code, constants=constants, run=load(code, constants)), rest
-    except Exception:  # what is missing or damaged can raise anything, and is only made anew
+    except Exception:  # a missing or damaged entry can raise anything, and is simply rebuilt
         return None
 
 
@@ -72,10 +72,10 @@ def _with_topic_rules(pack: Pack, count: int, entries: Entries, folder: Path) ->
 
 
 class Cache:
-    """Packs on disk. Of each pack: the whole, its calendar, its topic rules, and a compiled form for each set of clauses in force.
+    """Packs on disk: for each, the whole pack, its calendar, its topic rules, and a compiled form per set of clauses in force.
 
-    A form has the rows of every date, so it serves all days on which the same clauses are in force. Packs that a run had together also
-    have their heads kept. One object takes the files of a pack as it first found them, and keeps the forms that it has loaded.
+    A compiled form has the rows of all dates, so it serves every date with the same clauses. The heads of packs that were used together
+    are stored too. An instance checks a pack's files only once, and keeps the forms that it has loaded.
     """
 
     def __init__(self, folder: Path | None) -> None:
@@ -120,7 +120,7 @@ class Cache:
         return Calendar((), (), tuple(sorted(as_of)), tuple(sorted(known)))
 
     def heads(self, folders: Sequence[Path], as_of: str, known: str) -> Heads | None:
-        """Return the heads of packs, in the order of their folders, where a run had these packs together before, or `None`."""
+        """Return the stored heads of these packs in folder order, or `None` if they were not used together before."""
         entries = self.entries(folders)
         days = entries.load("heads")
         kept = _load_compiled(entries, _heads_name(days, as_of, known)) if isinstance(days, Calendar) else None
@@ -132,7 +132,7 @@ class Cache:
         return Heads(tuple(heads), questions)
 
     def save_heads(self, folders: Sequence[Path], as_of: str, known: str) -> None:
-        """Keep the heads of packs for these dates."""
+        """Store the heads of packs for these dates."""
         if self.folder is None:
             return
         entries, days = self.entries(folders), self.calendar(folders)
@@ -156,7 +156,7 @@ class Cache:
         return self._entries[key]
 
     def _calendar(self, folder: Path) -> tuple[Calendar, Pack | None]:
-        """Return what dates decide about the clauses of a pack, and the whole pack if it had to be read for that."""
+        """Return the calendar of a pack's clauses, and the whole pack if it had to be loaded for that."""
         entries, whole = self.entries((folder,)), None
         calendar = self._calendars.get(entries) or entries.load(folder.name)
         if not isinstance(calendar, Calendar):
@@ -174,6 +174,6 @@ def _heads_name(days: Calendar, as_of: str, known: str) -> str:
 
 @vocabulary.per_catalogue
 def _catalogue_stamp() -> str:
-    """Return the stamp of as much of the catalogue as decides how a pack is compiled."""
+    """Return a fingerprint of the parts of the catalogue that affect compilation."""
     fields = (*FIELDS.values(), *(topic for topic in TOPICS.values() if topic.kind != "boolean"))
     return fingerprint([(field.name, field.kind, field.families, field.none_is) for field in fields])

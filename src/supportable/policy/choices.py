@@ -12,16 +12,16 @@ from supportable.policy.required_questions import FieldQuestion
 
 
 class Choice(NamedTuple):
-    """A text to choose, and the facts that it states; `none` is "known not to be there"."""
+    """An option's text and the facts that it states. `none` means known to be absent."""
 
     text: str
     facts: Mapping[str, Value]
 
 
 class Choices(NamedTuple):
-    """What is offered for `field` where `when` holds: `options` in their own words, `values`, or the values of `families`.
+    """The options for `field` where `when` holds: explicit `options`, `values`, or the values of `families`.
 
-    Without any of these it is every value of the field. `none` is the text for "not there".
+    Without any of these, every value of the field is offered. `none` is the text for "absent".
     """
 
     field: str
@@ -39,5 +39,5 @@ def choices_of(field: str) -> list[Choices]:
 
 
 def asked_first() -> tuple[FieldQuestion, ...]:
-    """Return what is asked before the system and the cluster software, because it settles them or leaves fewer to choose from."""
+    """Return the questions asked before the operating system and cluster software, because they narrow those down."""
     return ranked("ask_first")

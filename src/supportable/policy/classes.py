@@ -1,8 +1,7 @@
-"""Which values of one field the conditions tell apart: atoms -> classes, and the truth of each atom for each class.
+"""Partitions the values of a field into classes that no atom (a condition on that field alone) distinguishes.
 
-In: conditions, or a field and every condition about it alone (an atom). Out: `Classes`, which numbers the classes of a field.
-Two values of one class have the same truth under every atom. Class 0 is that of an unknown fact; a known value, or one that is
-known not to be there, is in it too where every atom leaves it open (an order of a text without a version).
+Class 0 is that of an unknown fact. A known or absent value also falls into it if every atom is unknown for it, as when a text without a
+version is compared by order.
 """
 
 from __future__ import annotations
@@ -22,9 +21,9 @@ UNKNOWN_CLASS = 0
 class Classes(NamedTuple):
     """The classes of one field.
 
-    A value belongs to the class of the first test that it passes: `named`; `unordered`, when its field orders values but not
-    this one; `below` (its order key is less than the bound, or equal where `True` stands beside it); else `other`.
-    `truths` has one truth (0, 1 or 2) a class for each atom.
+    A value gets the class of the first test that it passes: `named`; `unordered`, if the field is ordered but the value is not; `below`
+    (its order key is less than the bound, or equal if the flag is `True`); otherwise `other`. `truths` has, for each atom, its truth (0,
+    1 or 2) per class.
     """
 
     field: str
@@ -53,7 +52,7 @@ class Classes(NamedTuple):
 
 
 def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]) -> dict[str, Classes]:
-    """Return the classes of each field that one of these conditions is about, or that is a column of a matrix they ask."""
+    """Return the classes of each field that these conditions test, directly or through a matrix."""
     atoms: dict[str, dict[Atom, None]] = {}
     asked: dict[str, None] = {}
     for condition in conditions:
@@ -102,9 +101,9 @@ def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
 
 
 def _named(field: str, atoms: tuple[Atom, ...]) -> list[Value]:
-    """Return the values that an atom can tell from all others by equality, and all values of a catalogue."""
+    """Return the values that an atom tests by equality, and all values in the field's catalogue."""
     if FIELDS[field].kind in ("integer", "date"):
-        # Told apart by their place in the order alone.
+        # These are distinguished by order alone.
         return []
     if FIELDS[field].kind == "boolean":
         return [True]

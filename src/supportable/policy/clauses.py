@@ -1,6 +1,7 @@
-"""What a pack holds: documents, tiers, clauses with their citations and examples, matrices; and which of them are in force.
+"""The contents of a pack (documents, tiers, clauses and matrices), and `select`, which narrows it to documents and dates.
 
-In: nothing (values). Out: `select`, which narrows a pack to documents and dates and makes precedence part of the conditions.
+`digest_of` hashes the `repr` of conditions, dates and table cells into stored waivers. Renaming those classes or their fields
+invalidates every waiver.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ from supportable.policy.looked_for import LookedFor
 
 
 class Level(IntEnum):
-    """The common scale. It stands beside the issuer's own label, never instead of it."""
+    """The common scale. It is shown next to the issuer's own label, never instead of it."""
 
     UNSUPPORTED = 0
     LIMITED = 1
@@ -58,9 +59,9 @@ class Meaning(NamedTuple):
 
 
 class Tier(NamedTuple):
-    """The issuer's own grade, with its own label, the level it maps to, and what it means for the parties of a case.
+    """The issuer's own grade: its label, its level, and what it means for the parties of a case.
 
-    `provided` is a required question. Where a requirement that would answer it fails, the answer grants nothing by this grade.
+    `provided` is a required question. If a requirement that would answer it fails, the answer treats this tier as unsupported.
     """
 
     id: str
@@ -93,7 +94,7 @@ class Document(NamedTuple):
     replaced: str = ""
 
     def set_aside(self, as_of: str, known: str) -> str | None:
-        """Return why the document says nothing on these dates, `None` when it is in force."""
+        """Return why the document is not in force on these dates, or `None` if it is."""
         since = self.published or self.not_before
         if since is not None and since[: len(known)] > known[: len(since)]:
             return f"published {since}, after what was known on {known}"
@@ -105,7 +106,7 @@ class Document(NamedTuple):
 
 
 class Citation(NamedTuple):
-    """Where a clause stands: document, section, at most twelve of its words, and the hashes of the sentences it encodes."""
+    """A clause's source: document, section, a quotation of at most twelve words, and the hashes of the sentences that it encodes."""
 
     document: str
     section: str
@@ -114,9 +115,9 @@ class Citation(NamedTuple):
 
 
 class Example(NamedTuple):
-    """One deployment in short: the observations it stands for, as a tree somebody wrote, and the dates it is judged for and by.
+    """An example deployment as a parsed tree, with its `as_of` and `known` dates.
 
-    Without dates every row of a table counts, whatever its own dates are.
+    Without dates, every row of a table counts.
     """
 
     kind: str
@@ -127,7 +128,7 @@ class Example(NamedTuple):
 
 
 class YieldsTo(NamedTuple):
-    """Which clause prevails where both apply, by which rule of precedence, and why."""
+    """The clause that takes precedence where both apply, by which rule, and why."""
 
     clause: str
     rule: str
@@ -135,9 +136,9 @@ class YieldsTo(NamedTuple):
 
 
 class Offer(NamedTuple):
-    """What can be bought where a statement applies: its name, the requirements that fail no more with it, and when it was bought.
+    """Extended support: its name, the requirements that it lifts, and the condition under which it counts as bought.
 
-    `included` is its name for those who have it without a purchase, by their edition or platform.
+    `included` is its name for deployments that get it with their edition or platform.
     """
 
     name: str
@@ -147,18 +148,19 @@ class Offer(NamedTuple):
 
 
 class Clause(NamedTuple):
-    """One cited sentence of a policy, made checkable.
+    """One cited sentence of a policy, in checkable form. `docs/language.md` describes every key.
 
-    Requirements and recommendations have `requires`; a requirement `caps` the verdict at a tier when it does not hold.
-    Duties have `party`, `modality`, `act` and the case conditions `when` and `until`; responsibilities have `party` and
-    `layer`; an include names `documents`. `digest` is that of its meaning (`digest_of`). `failed` says what is the matter where a
-    requirement fails, `fix` how to mend it, both with places for values (`policy/sayings.py`); `answers` names questions that it answers
-    though its condition does not show it. `offer` of a statement names what can be bought: the strict verdict ignores it, the answer asks.
-    `stance` and `asked` (example questions) are for search alone; `asked` is empty in a pack that was loaded for judging.
-    A clause about a topic is `part_of` the one whose citation it shares; where it allows the topic, it may do so `provided` something.
-    `components` are the kinds of third-party component that it is about, `brief` its one line for the answer, and `act_aliases` other
-    names under which a duty's act can be recorded. `level_words` quotes what sets the level where the citation does not, and
-    `evaluated_by` names the clauses that evaluate what a statement restates.
+    Requirements and recommendations have `requires`; a failing requirement `caps` the verdict at a tier. Duties have `party`,
+    `modality`, `act` and the case conditions `when` and `until`. Responsibilities have `party` and `layer`; an include has `documents`.
+    `digest` identifies the clause's meaning (`digest_of`).
+
+    `failed` and `fix` are templates for the problem and its fix. `answers` lists required questions that the clause answers although its
+    condition does not show it. The strict verdict ignores an `offer`; the answer asks about it. `stance` and `asked` are only for
+    search, and `asked` is empty in a pack loaded for evaluation.
+
+    A topic clause is `part_of` the clause whose citation it shares, and may allow the topic only `provided` something. `components` are
+    the kinds of third-party component that a clause concerns, `brief` its line in the answer, and `act_aliases` other names for a duty's
+    act. `level_words` quotes the wording that sets the level; `evaluated_by` lists the clauses that evaluate a statement.
     """
 
     id: str
@@ -260,7 +262,7 @@ class Pack(NamedTuple):
     topic_rules: Sequence[TopicRule] = ()
     life_cycle: bool = False
     unsigned: bool = False
-    """It was installed by `policy update` from a source without a verified signature."""
+    """Whether `policy update` installed it from a source without a verified signature."""
 
     def tier(self, tier_id: str) -> Tier:
         return next(tier for tier in self.tiers if tier.id == tier_id)
@@ -299,21 +301,21 @@ CASE_CONDITIONS = {
     "appears-without-component": "the issue also appears without {component}",
     "gone-without-component": "the issue does not appear without {component}",
 }
-"""In words; `{component}` is the third-party component that the case is about."""
+"""The description of each condition. `{component}` is the third-party component that the case is about."""
 
 
 def select(pack: Pack, documents: tuple[str, ...] = (), as_of: str = NO_DAY, known: str = NO_DAY) -> Pack:
-    """Return the pack with only the clauses of `documents` (all when empty) that are in force, precedence applied.
+    """Return the pack with only the clauses of `documents` (empty: all) that are in force, with precedence applied.
 
-    Where a clause yields to another that is in force too, it no longer applies as far as the other does. `set_aside` of
-    the result names each document and clause left out for its dates, and why. Tables stand as they are on these dates; without
-    a day to judge for, a clause that asks a table with dates is left out, for both its answers would be guesses.
+    A clause no longer applies where a clause that it yields to does. `set_aside` lists each document and clause that its dates exclude,
+    with the reason. Tables are narrowed to these dates. Without an `as_of` date, clauses that use a dated table are excluded, because
+    either outcome would be a guess.
     """
     return Selecting(pack).on(documents, as_of=as_of, known=known)
 
 
 class Selecting:
-    """`select` for many days of one pack: most of them differ in rows alone, and share their clauses."""
+    """Runs `select` on one pack for many dates. Most differ only in rows, and share their clauses."""
 
     def __init__(self, pack: Pack) -> None:
         self.pack = pack
@@ -321,7 +323,7 @@ class Selecting:
         self._clauses: dict[tuple[str, ...], tuple[Clause, ...]] = {}
 
     def on(self, documents: tuple[str, ...] = (), *, as_of: str, known: str) -> Pack:
-        """Return the pack as it stands on these dates."""
+        """Return the pack as in effect on these dates."""
         pack = self.pack
         in_force, set_aside = self.calendar.in_force(documents, as_of, known)
         ended = {name for name, _ in set_aside}
@@ -334,10 +336,10 @@ class Selecting:
 
 
 class Calendar(NamedTuple):
-    """What dates decide in a pack: its documents, its dated clauses with their documents, and the days on which it becomes another.
+    """The dated parts of a pack, and the dates on which it changes.
 
-    `asking` are the clauses that ask a table with dates, with their documents. `as_of` are the days on which something comes into force or
-    ends, `known` those on which something is published or withdrawn, in order.
+    `asking` are the clauses that use a dated table, with their documents. `as_of` are the dates on which something starts or ends, and
+    `known` those on which something is published or withdrawn, both sorted.
     """
 
     documents: tuple[Document, ...]
@@ -358,7 +360,7 @@ class Calendar(NamedTuple):
         return in_force, tuple((one, reason) for one, reason in reasons if reason is not None)
 
     def left_out(self, as_of: str, known: str) -> Calendar:
-        """Return as much of the calendar as says what is set aside, and why, on any dates of the period of these."""
+        """Return the part of the calendar that explains what is set aside, valid for the whole period of these dates."""
         names = {name for name, _ in self.in_force((), as_of, known)[1]}
         clauses = tuple(one for one in self.clauses if one[0] in names)
         asking = tuple(one for one in self.asking if one[0] in names)
@@ -368,7 +370,7 @@ class Calendar(NamedTuple):
         )
 
     def period(self, as_of: str, known: str) -> tuple[int, int]:
-        """Return between which days two dates lie; the pack is the same for all dates of one period."""
+        """Return the indexes of the periods that two dates fall in. The pack is constant within a period."""
         return bisect_right(self.as_of, as_of), bisect_right(self.known, known)
 
 
@@ -379,7 +381,7 @@ def _set_aside(dates: Dates, as_of: str) -> str | None:
 
 
 def calendar_of(pack: Pack) -> Calendar:
-    """Return what dates decide in a pack."""
+    """Return the calendar of a pack."""
     clauses = tuple((clause.id, clause.citation.document, clause.dates) for clause in pack.clauses if clause.dates != UNDATED)
     dated = [dates for _, _, dates in clauses] + [row.dates for matrix in pack.matrices for row in matrix.rows]
     # A document of which only the month or the year is known counts from its first day.
@@ -408,15 +410,15 @@ def _yielding(clause: Clause, kept: dict[str, Clause]) -> Clause:
 
 
 def matrices_read(clause: Clause) -> list[str]:
-    """Return the tables that a clause asks, each once."""
+    """Return the tables that a clause uses, each once."""
     conditions = (one for whole in (clause.applies, clause.requires) if whole is not None for one in walk(whole))
     return list(dict.fromkeys(one.matrix for one in conditions if isinstance(one, InMatrix)))
 
 
 def digest_of(clause: Clause, matrices: tuple[Matrix, ...]) -> str:
-    """Return twelve hexadecimal digits that change when what the clause means changes, the rows of its tables included.
+    """Return twelve hexadecimal digits that change with the clause's meaning, including the rows of its tables.
 
-    Our own sentences about it, its examples and its place are no part of it.
+    Our own wording, its examples and its location do not affect them.
     """
     from hashlib import sha256
 
@@ -432,7 +434,7 @@ def digest_of(clause: Clause, matrices: tuple[Matrix, ...]) -> str:
 
 
 def conditions_read(clause: Clause, matrices: tuple[Matrix, ...]) -> Iterator[Condition]:
-    """Yield the conditions of a clause with everything below them, and the cells of the matrices they ask."""
+    """Yield all conditions of a clause recursively, and the cells of the matrices that they use."""
     for whole in (clause.applies, clause.requires):
         for condition in walk(whole) if whole is not None else ():
             yield condition
@@ -452,7 +454,7 @@ _FIELDS_IN: dict[int, tuple[Condition, tuple[Matrix, ...], tuple[str, ...]]] = {
 
 
 def fields_in(condition: Condition | None, matrices: tuple[Matrix, ...]) -> tuple[str, ...]:
-    """Return the fields and listings that a condition reads, in its order; one may stand several times."""
+    """Return the fields and listings that a condition reads, in order and possibly repeated."""
     kept = _FIELDS_IN.get(id(condition))
     if kept is not None and kept[1] is matrices:
         return kept[2]

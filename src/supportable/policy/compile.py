@@ -1,8 +1,7 @@
-"""A pack -> one generated three-valued function that judges every clause in one pass.
+"""Compiles a type-checked pack into one three-valued function that evaluates every clause in a single pass.
 
-In: a pack that type-checks. Out: `Compiled`. Clauses that share conditions are nested below them, so a deployment that a
-condition rules out costs one test for all of them. Every name and literal of a pack is a constant of the function, never
-program text; the text holds only names and numbers made here. Checked against `evaluate`, which it never imports.
+Clauses are nested under the conditions that they share, so one test can skip many. Names and literals from a pack are always constants,
+never program text. Tests compare the result with `evaluate`, which this module never imports.
 """
 
 from __future__ import annotations
@@ -46,9 +45,9 @@ _MEMO_MAX = 4096
 
 
 class Outcomes(NamedTuple):
-    """One outcome a clause, in the order of the pack; whether a requirement surely applies; and the ranks of three tiers.
+    """The outcome of each clause in pack order, whether a requirement surely applies, and three tier ranks.
 
-    `best`: every unknown holds; `worst`: every unknown fails that can; `worst_literal`: every unknown fails.
+    `best`: every unknown holds. `worst`: every unknown fails that can. `worst_literal`: every unknown fails.
     """
 
     outcomes: list[int]
@@ -59,7 +58,7 @@ class Outcomes(NamedTuple):
 
 
 def ends_of(pack: Pack, codes: list[int], applies: bool) -> Outcomes:
-    """Return outcomes with the ranks of the tiers that they leave; `applies` is whether a requirement surely applies."""
+    """Return outcomes with the tier ranks that they imply. `applies` is whether a requirement surely applies."""
     best = worst = literal = 0
     for clause, code in zip(pack.clauses, codes, strict=True):
         if clause.kind == "requirement":
@@ -74,7 +73,7 @@ Run = Callable[[Mapping[str, Anything], Listings], Outcomes]
 
 
 class SkippedPack(NamedTuple):
-    """A pack that was not opened, for none of its clauses applies: how many they are, the documents they cite, and what opens it."""
+    """A pack that was not loaded because none of its clauses applies: their number, their documents, and a function that loads it."""
 
     clauses: int
     documents: tuple[str, ...]
@@ -82,9 +81,9 @@ class SkippedPack(NamedTuple):
 
 
 class Compiled(NamedTuple):
-    """A pack, the code generated for it, and the constants the code names. Where it is `skipped`, `pack` is without clauses.
+    """A pack with its generated code and constants. If it is `skipped`, `pack` has no clauses.
 
-    `source` is the text of the code; a pack from the cache has none.
+    `source` is the text of the code; it is empty for a cached pack.
     """
 
     pack: Pack
@@ -113,7 +112,7 @@ def with_matrices(compiled: Compiled, matrices: tuple[Matrix, ...]) -> Compiled:
 
 @lru_cache(maxsize=256)
 def code_of(source: str) -> CodeType:
-    """Return the code of a text that a `Writer` wrote. Most packs are the same on many days, and to compile costs more than to write."""
+    """Compile generated source, with a cache: most packs are the same on many dates, and compiling costs more than generating."""
     return compile(source, "<compiled pack>", "exec")
 
 
@@ -214,7 +213,7 @@ class Writer:
         return table[name]
 
     def constant(self, value: Value | _Absent | object, stands_for: object = None) -> str:
-        """Return the name of a constant; one that cannot be hashed is known by what it stands for."""
+        """Return the name of a constant. An unhashable value is keyed by `stands_for`."""
         key = (type(value), value if stands_for is None else stands_for)
         if key not in self.named:
             self.named[key] = f"k{len(self.named)}"
@@ -254,7 +253,7 @@ class _RunWriter(Writer):
             head += [
                 f"    {items}, {items}_whole = listings.get({self.constant(listing)}, ((), False))",
                 f"    {items}_count = len({items})",
-                # What a loop begins with: "some" item, and "every" item for each truth that it may have of an empty listing.
+                # Initial values for loops: one for "some", and one for "every" per truth of an empty listing.
                 f"    {items}_some = 0 if {items}_whole else 1",
                 *(f"    {items}_every{empty} = (2 if {items}_count else {empty}) if {items}_whole else 1" for empty in range(3)),
             ]
@@ -281,7 +280,7 @@ class _RunWriter(Writer):
             self.line(depth, f"if {applied} == 2: applies = True" if applied else "applies = True")
         for number in guard.clauses:
             self._clause(number, self.pack.clauses[number], applied, depth)
-        # All conditions of this level come before what is below them, where some of them stand again.
+        # Evaluate all conditions of this level first, because nested levels may reuse them.
         new = [condition for condition in guard.below if condition not in self.in_scope]
         for condition in new:
             truth = self.local("t")
@@ -391,7 +390,7 @@ class _RunWriter(Writer):
             self.line(depth, f"{target} = {TRUE if operator == '<' else FALSE}")
             return
         self._emit(parts[0], target, depth)
-        # Named by depth, as all that is used at once: each local costs every call, and every start.
+        # Temporaries are named by depth and reused: every extra local slows each call and the start-up.
         inner = f"p{depth}"
         for part in parts[1:]:
             # Side by side, not nested: Python refuses more than a hundred levels of indentation.

@@ -1,4 +1,4 @@
-"""Conditions -> words: one test a line, as reports and explanations write them."""
+"""Formats conditions for reports and explanations, one test per line."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ _OPERATORS = {"at_least": "at least", "at_most": "at most", "above": "above", "b
 
 
 def condition_lines(condition: Condition, indent: str = "") -> list[str]:
-    """Return a condition in words, one test a line."""
+    """Format a condition, one test per line."""
     match condition:
         case Always(truth):
             return [f"{indent}{'always' if truth is TRUE else 'never'}"]

@@ -1,4 +1,4 @@
-"""The tables `defaults` and `fewest_nodes` of the vocabularies: what the answer assumes where nobody gave a fact."""
+"""The vocabulary tables `defaults` and `fewest_nodes`: what the answer assumes for missing facts."""
 
 from __future__ import annotations
 
@@ -29,10 +29,10 @@ Usual = AsRequired | tuple[Value | _Absent, ...]
 class Default(NamedTuple):
     """Values that are assumed where `when` holds.
 
-    With a `question` the assumption is often wrong and support depends on it: it is asked, and the headline says `if_so`.
-    `admits_exceptions`: `says` remains true where one of the fields is stated otherwise.
-    `ask_for`: fields that no default may assume where `when` holds, because other facts speak against the usual value.
-    With `builds` that is so only where one of those fields has a build, and `current_builds` does not show it to be current.
+    With a `question`, the assumption is often wrong and affects support: it is asked, and the headline says `if_so`.
+    `admits_exceptions`: `says` remains true if one of the fields has another stated value. `ask_for`: fields that no default may assume
+    where `when` holds, because other facts contradict the usual value. With `builds`, that applies only if one of those fields has a
+    build that `current_builds` does not list as current.
     """
 
     says: str
@@ -68,7 +68,7 @@ def defaults() -> tuple[Default, ...]:
 
 
 def fewest_nodes(known: Known) -> int:
-    """Return how many nodes a cluster is assumed to have where nobody counted them."""
+    """Return the number of nodes assumed for a cluster whose node list is incomplete."""
     counts = [1]
     for entry in table("fewest_nodes"):
         stated = known.get(entry.one_for_each, 0) if entry.one_for_each else entry.nodes

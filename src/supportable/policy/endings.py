@@ -1,4 +1,4 @@
-"""The table `endings` of the vocabularies: how a plan speaks of the day on which a requirement will fail."""
+"""The vocabulary table `endings`: how a plan describes the date on which a requirement will fail."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from supportable.facts.vocabulary import table
 
 
 class Ending(NamedTuple):
-    """What ends when one of these clauses comes to fail, in words that follow "when", with places as in `failed`."""
+    """A phrase that follows "when" and describes the expiry of these clauses, with placeholders as in `failed`."""
 
     says: str
     clauses: tuple[str, ...]
 
 
 def ending_of(clause: str) -> str:
-    """Return the words for the end of a clause, where a pack has any."""
+    """Return the phrase for a clause's expiry, if a pack has one."""
     return next((entry.says for entry in table("endings") if clause in entry.clauses), "")

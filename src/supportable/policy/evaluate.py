@@ -1,7 +1,7 @@
-"""The reference evaluator: condition x deployment -> truth and the facts that show it. This is the specification.
+"""The reference evaluator: returns the truth of a condition for a deployment, and the facts behind it.
 
-Every other evaluator is checked against it. The facts reported are the ones the truth rests on: for FALSE of an `all`
-only the parts that are FALSE, for UNKNOWN the parts that are UNKNOWN.
+This is the specification that every other evaluator is tested against. Only decisive facts are reported: for a FALSE `all` the parts
+that are FALSE, for an UNKNOWN one the parts that are UNKNOWN.
 """
 
 from __future__ import annotations
@@ -51,9 +51,9 @@ Below = Callable[[Condition, Item | None], Evaluation]
 def evaluate(
     condition: Condition, deployment: Deployment, matrices: Mapping[str, Matrix], item: Item | None = None, below: Below | None = None
 ) -> Evaluation:
-    """Return the truth of `condition`; below a listing, `item` is the item in question.
+    """Return the truth of `condition`. Inside a listing, `item` is the current item.
 
-    `below` evaluates the parts of a condition; it is this function unless somebody remembers what was evaluated before.
+    `below` evaluates subconditions; pass it to add caching.
     """
     parts_by: Below = below or (lambda part, one: evaluate(part, deployment, matrices, one))
     match condition:
@@ -110,7 +110,7 @@ def _once(reads: Iterable[Read]) -> tuple[Read, ...]:
 
 
 def completeness(listing: str, found: Listing, neutral: Truth) -> Evaluation:
-    """Return what the items that nobody listed add: `neutral` where there are none."""
+    """Return the contribution of unlisted items: `neutral` if the list is complete, otherwise unknown."""
     if found.complete:
         return Evaluation(neutral, (Read(listing, None, Known(len(found.items), found.sources)),))
     return Evaluation(UNKNOWN, (Read(listing, None, Unknown(f"the list of {listing} is not complete: {found.reason}", found.sources)),))

@@ -1,4 +1,4 @@
-"""The packs that ship, and a user's own -> packs to judge by: narrowed to documents and dates, and compiled."""
+"""Loads the built-in packs and the user's own, narrowed to documents and dates, and compiled."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _Loaded = TypeVar("_Loaded")
 
 
 def load_packs(paths: Iterable[Path | str] = ()) -> tuple[Pack, ...]:
-    """Load the packs that ship, and those at `paths`; raise `PackError` with every problem of every pack."""
+    """Load the built-in packs and those at `paths`, or raise `PackError` with every problem of every pack."""
     return tuple(of_each(_folders(tuple(paths)), pack_store.load_pack))
 
 
@@ -55,9 +55,9 @@ def prepare(packs: Iterable[Pack], documents: Sequence[str] = (), as_of: str = N
 
 
 def compiled_packs(question: Question, about: Deployment | None = None, cache: Cache | None = None) -> list[Compiled]:
-    """Return the packs of a question, narrowed and compiled, from its cache where that holds them.
+    """Return a question's packs, narrowed and compiled, from its cache if possible.
 
-    Those that have nothing to say `about` a deployment may stay closed; all are open where documents are asked for by name.
+    Packs that do not apply to the deployment `about` may be skipped, unless the question names documents.
     """
     documents, as_of, known = question.documents, question.as_of, question.known
     folders, cache = _folders(question.packs), cache or Cache(question.cache)
@@ -82,7 +82,7 @@ def opened_pack(folder: Path, question: Question) -> Compiled:
 
 
 def whole_packs(extra: Sequence[Path | str], documents: Sequence[str], cache: Path | None = None) -> tuple[Pack, ...]:
-    """Return the packs that ship and `extra` with all their dates, without examples, narrowed to documents (all when empty)."""
+    """Return the built-in packs and `extra` with all their dates and without examples, narrowed to `documents` (empty: all)."""
     folders = _folders(extra)
     return narrowed(of_each(folders, Cache(cache).whole), documents)
 

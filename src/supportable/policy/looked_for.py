@@ -1,4 +1,4 @@
-"""A document that was looked for and not found, and the deployments that it would speak of. It decides nothing."""
+"""A record of a document that was searched for and not found. It never affects a verdict."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from supportable.policy.evaluate import evaluate
 
 
 class LookedFor(NamedTuple):
-    """What was looked for and not found: what it would say, on which day, and the facts that it would be about.
+    """A missing document: its description, the date of the search, and the facts that it would cover.
 
-    `clauses` are those that leave something open because of it. `differs` is a field in which nodes differ.
+    `clauses` are those that leave something open without it. `differs` is a field in which the nodes differ.
     """
 
     text: str

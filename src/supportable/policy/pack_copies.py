@@ -1,6 +1,6 @@
-"""The files of a pack as one content, so that a case can be run by the very policy it was opened under.
+"""Serialises the files of a pack, so that a case can be run by the exact policy that it was opened under.
 
-In: a pack folder. Out: bytes that are the same on every machine for the same files; and the pack again.
+The same files give the same bytes on every machine.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ _FORM = "supportable/pack/1"
 
 
 def copy_pack(folder: Path) -> bytes:
-    """Return the files of a pack as one content."""
+    """Serialise the files of a pack."""
     files = [[name, data.decode("utf-8", "surrogateescape")] for name, data in read_files(folder)]
     return json.dumps([_FORM, folder.name, files], ensure_ascii=True, separators=(",", ":")).encode()
 
 
 def load_copy(data: bytes) -> Pack:
-    """Return the pack that `copy_pack` made these bytes of."""
+    """Load a pack from the output of `copy_pack`."""
     try:
         form, name, files = json.loads(data)
         known = [(str(file), str(text).encode("utf-8", "surrogateescape")) for file, text in files] if form == _FORM else None
@@ -33,7 +33,7 @@ def load_copy(data: bytes) -> Pack:
     if known is None:
         raise StoreError("the policy that this case was opened under is stored in a format that this version does not support")
     if (SHIPPED / name).is_dir():
-        # The catalogue only grows, so the vocabulary that ships is enough, unless the copy is of a newer or an edited pack.
+        # The catalogue only grows, so the built-in vocabulary suffices unless the copy is of a newer or edited pack.
         with suppress(PackError):
             return parse_files([file for file in known if not is_vocabulary(file[0])], name, examples=False)
     return parse_files(known, name, examples=False)

@@ -17,13 +17,13 @@ VOCABULARY_PARTS = ("vocabulary.yaml", "vocabulary/*.yaml")
 PARTS = (*VOCABULARY_PARTS, "clauses/*.yaml", "matrices/*.yaml", "topics/*.yaml")
 
 Files = list[tuple[str, bytes]]
-"""Files of one pack: the name relative to the parent of its folder, and the bytes."""
+"""The files of one pack: each name, relative to the folder's parent, with its bytes."""
 
 
 def pack_folders(extra: tuple[Path, ...] = ()) -> list[Path]:
-    """Return the folders of the packs that ship, and of `extra` (pack folders, or folders of pack folders).
+    """Return the folders of the built-in packs and of `extra` (packs, or folders of packs).
 
-    A folder of `extra` takes the place of a pack that ships under the same name, so that a newer one can be used before a release has it.
+    A folder in `extra` replaces a built-in pack with the same name, so that a newer one can be used before it is released.
     """
     more = pack_folders_in(extra)
     names = {_name(folder) for folder in more}
@@ -36,7 +36,7 @@ def _shipped() -> list[Path]:
 
 
 def _name(folder: Path) -> str:
-    # To resolve a path asks for every folder above it too; only these two kinds have another name than the last one written.
+    # Resolving a path is slow, and changes the last name only in these two cases.
     return folder.resolve().name if folder.name in ("", "..") or folder.is_symlink() else folder.name
 
 
@@ -86,7 +86,7 @@ def revision_in(head: bytes) -> str:
 
 
 def newer_than_shipped(files: Sequence[tuple[str, bytes]], name: str) -> list[Problem]:
-    """Say first of a newer copy of a pack that ships, which has problems, that a newer version may understand it."""
+    """For an invalid pack that is newer than its built-in counterpart, return the advice to upgrade the program."""
     ours = revision_of(SHIPPED / name)
     theirs = next((revision_in(data) for file, data in files if file.endswith("/pack.yaml")), "")
     if not ours or theirs <= ours:

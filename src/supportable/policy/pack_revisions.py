@@ -1,7 +1,6 @@
-"""A pack named in words -> the pack: one that ships, a folder, or a folder as a git repository had it.
+"""Loads a pack, without examples, from `PACK` or `PACK@REVISION`: a built-in pack, a folder, or a git revision of either.
 
-In: `PACK` or `PACK@REVISION`. Out: `Pack`, without its examples. What one would get wrong: git only gives the files (`git archive`);
-nothing of the repository is run or changed.
+Only `git archive` is run; the repository is never changed.
 """
 
 from __future__ import annotations
@@ -41,7 +40,7 @@ def _folder(name: str) -> Path:
 
 
 def _files(folder: Path, revision: str, text: str) -> list[tuple[str, bytes]]:
-    """Return the files of a pack as they were at a revision of the git repository around its folder."""
+    """Return a pack's files at a revision of the git repository that contains its folder."""
     hint = f"use the pack's own revision, or a commit, tag or branch of the git repository that contains `{folder.name}`"
     if revision.startswith("-"):
         raise UsageError(f"`{revision}` is not a revision", None, hint)

@@ -1,7 +1,7 @@
-"""Writes a folder of packs whole or not at all.
+"""Writes a folder of packs atomically.
 
-Two folders cannot be exchanged in one step on every system. So the old one is set aside under a fixed name, where readers find it if the
-process dies before the new one is in its place.
+Not every system can swap two folders in one step. The old one is therefore renamed to a fixed name, where readers find it if the process
+dies before the new one is in place.
 """
 
 from __future__ import annotations

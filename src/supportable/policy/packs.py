@@ -1,4 +1,4 @@
-"""Pack folders -> packs, or `PackError` with every problem."""
+"""Loads a pack from its folder, or raises `PackError` with every problem."""
 
 from __future__ import annotations
 
@@ -31,12 +31,12 @@ def load_pack(folder: Path, examples: bool = True, *, asked: bool = False) -> Pa
     try:
         return pack._replace(looked_for=load_upkeep(folder, pack).looked_for)
     except SupportableError:
-        # The upkeep decides nothing, so a mistake in it stops no answer: `policy lint` names it.
+        # The upkeep affects no verdict, so a mistake in it must not block an answer. `policy lint` reports it.
         return pack
 
 
 def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
-    """Return what the upkeep of a pack holds; raise `PackError` with everything that is wrong with it."""
+    """Return a pack's upkeep, or raise `PackError` with all its problems."""
     from supportable.files.strict_yaml import read_marked
     from supportable.files.yaml_checks import Problems
     from supportable.policy.upkeep import Upkeep, parse_upkeep
@@ -101,7 +101,7 @@ def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True
 
 
 def _with_digests(pack: Pack) -> Pack:
-    """Add the digests, of clauses as they are written: the same on every day and for every deployment."""
+    """Add the digests of the clauses as written, which are the same for every date and deployment."""
     rules = zip(pack.topic_rules, all_topic_clauses(pack), strict=True)
     return pack._replace(
         clauses=tuple(clause._replace(digest=digest_of(clause, pack.matrices)) for clause in pack.clauses),

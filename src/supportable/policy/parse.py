@@ -1,8 +1,4 @@
-"""Written trees with places -> a pack, and every problem found in it.
-
-In: the trees of `pack.yaml`, `clauses/*.yaml` and `matrices/*.yaml`. Out: `Pack` or `PackError` with all problems. A
-problem never stops the rest from being read.
-"""
+"""Parses `pack.yaml`, `clauses/*.yaml` and `matrices/*.yaml` into a pack. Parsing continues after a problem, to report all."""
 
 from __future__ import annotations
 
@@ -41,7 +37,7 @@ WORDS_MAX = 12
 
 
 def parse_pack(head: Node, clause_files: Iterable[Node], matrix_files: Iterable[Node], problems: Problems) -> Pack | None:
-    """Return the pack; problems go into `problems`, and the pack then is not to be used."""
+    """Return the pack, adding any errors to `problems`. It must not be used if there are any."""
     if not isinstance(head, Table):
         problems.say("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
@@ -272,7 +268,7 @@ def _offer(entry: Table, problems: Problems) -> Offer | None:
 
 
 def saying_of(entry: Table, key: str, problems: Problems) -> str:
-    """Return a sentence with places for values; a place that nothing fills is a problem."""
+    """Return a sentence template, reporting unknown placeholders."""
     text = optional_text(entry, key) or ""
     for place in unknown_places(text):
         hint = near(place, (*FIELDS, *PLACES), f"use a field, or one of {', '.join(PLACES)}")
@@ -317,7 +313,7 @@ def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
 
 
 def example_of(kind: str, node: Node, problems: Problems) -> Example:
-    """Return one example; `as_of` and `known` stand beside the facts."""
+    """Parse one example. `as_of` and `known` are keys next to its facts."""
     if not isinstance(node, Table):
         return Example(kind, node, node.place)
     days = {key: optional_text(node, key) for key in ("as_of", "known")}

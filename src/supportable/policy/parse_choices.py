@@ -1,4 +1,4 @@
-"""The key `choices` of a vocabulary -> its entries."""
+"""Parses the vocabulary key `choices`."""
 
 from __future__ import annotations
 

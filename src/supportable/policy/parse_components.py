@@ -1,4 +1,4 @@
-"""The keys `component_kinds` and `third_party_products` of a vocabulary -> their entries."""
+"""Parses the vocabulary keys `component_kinds` and `third_party_products`."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""A written condition -> a condition tree, with every problem found in it.
-
-In: a node of a pack file. Out: a `Condition`; what cannot be read becomes `never` and a problem, so reading goes on.
-"""
+"""Parses conditions. An invalid one is reported and becomes `never`, so that parsing can continue."""
 
 from __future__ import annotations
 
@@ -37,7 +34,7 @@ IF_EMPTY = {"holds": TRUE, "fails": FALSE, "unknown": UNKNOWN}
 
 
 def parse_condition(node: Node, problems: Problems) -> Condition:
-    """Return the condition that `node` writes; what cannot be read becomes `never` and a problem."""
+    """Parse a condition. An invalid one is reported and becomes `never`."""
     if isinstance(node, Scalar):
         if node.text in ("always", "never"):
             return Always(TRUE if node.text == "always" else FALSE)
@@ -120,7 +117,7 @@ def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
 
 
 def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
-    """Return the fields of the topics that a name or a list of names stands for."""
+    """Return the fields for a topic name or a list of them."""
     found = []
     for name in node.items if isinstance(node, Items) else [node] if node is not None else []:
         text = name.text if isinstance(name, Scalar) else ""

@@ -1,4 +1,4 @@
-"""The keys `defaults` and `fewest_nodes` of a vocabulary -> their entries."""
+"""Parses the vocabulary keys `defaults` and `fewest_nodes`."""
 
 from __future__ import annotations
 

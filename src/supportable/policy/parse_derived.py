@@ -1,4 +1,4 @@
-"""The key `derived` of a vocabulary -> rules by which facts follow from facts."""
+"""Parses the vocabulary key `derived` into rules that derive facts from other facts."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def _tests(entry: Table, problems: Problems, *, of_node: bool) -> tuple[tuple[st
         fields = {atom.field for atom in atoms_of(test)}
         quantified = any(isinstance(inner, (Every, Some, Same, Count, InMatrix)) for inner in walk(test))
         if len(fields) == 1 and not quantified and FIELDS[min(fields)].listing in _LISTINGS:
-            # Several tests of one field hold for one and the same node, unless each stands in a `some` of its own.
+            # Several tests of one field must hold for the same node, unless each has its own `some`.
             key = (min(fields), number if of_some else None)
             tests[key] = All((tests[key], test)) if key in tests else test
         elif len(problems) == before:

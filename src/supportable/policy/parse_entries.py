@@ -1,4 +1,4 @@
-"""What the entries of a vocabulary's tables have in common: keys, ranks, fields and their values."""
+"""Helpers for parsing the entries of vocabulary tables: keys, ranks, fields and values."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ def number_of(entry: Table, key: str, problems: Problems, default: int = 0) -> i
 
 
 def is_field(name: str, place: Place, problems: Problems) -> bool:
-    """Return whether a field exists; a name that is not empty is reported otherwise."""
+    """Return whether a field exists, reporting an unknown non-empty name."""
     if name and name not in FIELDS:
         problems.say(f"unknown field `{name}`", place, near(name, FIELDS, "All fields: `supportable facts --fields`"))
     return name in FIELDS
 
 
 def field_of(entry: Table, problems: Problems, key: str = "field") -> str:
-    """Return the field that a key must name, nothing where it names none."""
+    """Return the field under a required key, or an empty string if it is invalid."""
     name = text_of(entry, key, problems)
     return name if is_field(name, place_of(entry, key), problems) else ""
 
@@ -75,7 +75,7 @@ def families_of(entry: Table, field: str, problems: Problems, key: str = "famili
 
 
 def pairs_of(entry: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:
-    """Return the pairs of a mapping from fields that must be there."""
+    """Return the pairs of a required mapping from fields to values."""
     node = entry.get(key)
     if not isinstance(node, Table) or not node.pairs:
         problems.say(f"`{key}` must be a mapping of fields to values", place_of(entry, key), f"write `{key}: {{nodes.virtual: false}}`")

@@ -1,4 +1,4 @@
-"""The keys `fields`, `topics`, `listings` and `order` of a vocabulary -> what they add to the catalogue."""
+"""Parses the vocabulary keys `fields`, `topics`, `listings` and `order`."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def _identifiers(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
 
 
 def check_like(field: Field, entry: Table, problems: Problems) -> None:
-    """Report a `like` or `from` that leads nowhere. Call it when the catalogue has the values of all packs."""
+    """Report an invalid `like` or `from`. Call this once the catalogue has the values of all packs."""
     like = FIELDS.get(field.like)
     if field.like and (like is None or like.kind != "name" or like.like):
         hint = near(field.like, FIELDS, "use a field of the kind `name` that has no `like` itself")

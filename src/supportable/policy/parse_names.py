@@ -1,4 +1,4 @@
-"""The issuer and the values of a vocabulary -> their identifiers, and what people call them."""
+"""Parses the issuer and the values of a vocabulary, with their identifiers and display names."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _NUMBER_KEYS = {"minor_field": ("integer", SERIES), "version_field": ("version",
 
 
 class Values(NamedTuple):
-    """One entry of `values`: what it adds, what that is called, and where it is written."""
+    """One entry of `values`: the values that it adds, their names, and its source entry."""
 
     family: Family
     names: list[Name]
@@ -53,7 +53,7 @@ def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
 
 def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Name]:
     """Yield the names that the entry of a field gives to its own values, and to `none`, `true` and `false`."""
-    # What is wrong with the list itself was said when the field was read.
+    # Errors in the list itself were reported when the field was parsed.
     for value in entries_of(entry, "values", "id", Problems()):
         known_keys(value, ("id", *_NAMING, "implies"), problems)
         if len(value.pairs) > 1:
@@ -66,7 +66,7 @@ def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Na
 
 
 def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[Table]:
-    """Return the mappings of a list. A plain text in it stands for a mapping that has it under the key `short`."""
+    """Return the mappings of a list. A plain string is short for a mapping with that string under the key `short`."""
     node = table.get(key)
     items = [] if node is None else node.items if isinstance(node, Items) else [node]
     if any(isinstance(item, Items) for item in items):
@@ -76,7 +76,7 @@ def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[T
 
 
 def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
-    """Return a text that must be fit to be a value."""
+    """Return a text, reporting it if it is not a valid identifier."""
     if text in _RESERVED or (text and not _ID.fullmatch(text)):
         problems.say(
             f"`{text}` is not a valid identifier",
@@ -151,7 +151,7 @@ def _name(field: str, value: str, entry: Table, problems: Problems, series: Name
 
 
 def check_references(field: str, entry: Table, problems: Problems) -> None:
-    """Report what the entry of a value refers to and no pack defines. Call it when the catalogue has the values of all packs."""
+    """Report undefined references in a value's entry. Call this once the catalogue has the values of all packs."""
     family, below = optional_text(entry, "family"), optional_text(entry, "built_on")
     if family and field == _PRODUCT_RELEASE and family not in FIELDS[_PRODUCT].values:
         problems.say(f"`{family}` is not a product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")

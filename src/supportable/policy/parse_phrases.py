@@ -1,4 +1,4 @@
-"""The keys `phrases`, `implied`, `pairs`, `terms` and `context` of a vocabulary file, and the words of its `topics`."""
+"""Parses the vocabulary keys `phrases`, `implied`, `pairs`, `terms` and `context`, and the phrases of `topics`."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def _indexed(phrase: Phrase, keys: list[frozenset[str] | None]) -> Indexed:
 
 
 def _used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Settings:
-    """Return that topics are used; one with a value takes that of the first slot, unless `sets` has it."""
+    """Return the settings that mark topics as used. A topic with a value takes the first slot, unless `sets` has it."""
     given = dict(sets or ())
     return tuple((topic, True if TOPICS[topic].kind == "boolean" else Formula((("$1",),))) for topic in topics if topic not in given)
 

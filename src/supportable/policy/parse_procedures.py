@@ -1,4 +1,4 @@
-"""The keys of a vocabulary that `policy/procedures.py` describes -> their entries."""
+"""Parses the vocabulary keys described in `procedures.py`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The keys of a vocabulary that `policy/products.py` describes -> their entries."""
+"""Parses the vocabulary keys described in `products.py`."""
 
 from __future__ import annotations
 

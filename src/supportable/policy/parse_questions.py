@@ -1,4 +1,4 @@
-"""The keys `involved`, `questions`, `node_differences`, `not_covered` and `ask_first` of a vocabulary -> their entries."""
+"""Parses the vocabulary keys `involved`, `questions`, `node_differences`, `not_covered` and `ask_first`."""
 
 from __future__ import annotations
 

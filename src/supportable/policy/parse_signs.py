@@ -1,4 +1,4 @@
-"""The key `signs` of a vocabulary -> its entries."""
+"""Parses the vocabulary key `signs`."""
 
 from __future__ import annotations
 

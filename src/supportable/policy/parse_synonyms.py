@@ -1,4 +1,4 @@
-"""The key `synonyms` of a vocabulary -> groups of terms that mean the same in a search."""
+"""Parses the vocabulary key `synonyms` into groups of equivalent search terms."""
 
 from __future__ import annotations
 

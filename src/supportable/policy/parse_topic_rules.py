@@ -1,4 +1,4 @@
-"""`topics/*.yaml` of a pack -> what its clauses say about topics, and every problem found."""
+"""Parses a pack's `topics/*.yaml` into topic rules."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The texts and lists that the files of a pack are made of; what has another shape is a problem."""
+"""Helpers that read strings, lists and mappings from pack files, and report values of the wrong type."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def tables_of(table: Table, key: str, problems: Problems, optional: bool = False
 
 
 def text_of(table: Table, key: str, problems: Problems) -> str:
-    """Return a text that must be there, on one line."""
+    """Return a required text, joined into one line."""
     node = needed(table, key, problems)
     return " ".join(node.text.split()) if node is not None else ""
 
@@ -48,7 +48,7 @@ def texts_of(table: Table, key: str, problems: Problems) -> list[str]:
 
 
 def flag_of(table: Table, key: str, problems: Problems) -> bool:
-    """Return whether a key is `true`; one that is missing is not."""
+    """Return whether a key is `true`; a missing key is false."""
     node = table.get(key)
     if node is not None and not (isinstance(node, Scalar) and node.text in ("true", "false")):
         problems.say(f"`{key}` must be `true` or `false`", node.place)
@@ -64,7 +64,7 @@ def mapping_of(table: Table, key: str, problems: Problems) -> Table | None:
 
 
 def mappings_of(table: Table, key: str, problems: Problems) -> Iterator[tuple[Scalar, Table]]:
-    """Yield the mappings that stand by name under a key."""
+    """Yield the named mappings under a key."""
     outer = mapping_of(table, key, problems) or Table([], table.place)
     for name, _ in outer.pairs:
         if (entry := mapping_of(outer, name.text, problems)) is not None:

@@ -1,4 +1,4 @@
-"""The keys `current_builds` and `known_releases` of a vocabulary -> their entries."""
+"""Parses the vocabulary keys `current_builds` and `known_releases`."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""The vocabulary files of packs -> their vocabularies, or `PackError` with every problem.
+"""Parses the vocabulary files of packs, or raises `PackError` with every problem.
 
-One pack may use the fields, values and topics of another, so all packs are read together, one kind of entry after the other.
+One pack may use the fields, values and topics of another, so all packs are parsed together, one kind of entry at a time.
 """
 
 from __future__ import annotations
@@ -77,7 +77,7 @@ TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
     "endings": parse_endings,
     "impossible": parse_impossible,
 }
-"""By its key in a vocabulary file, the parser of each table. It takes the whole file; `facts.vocabulary.table` gives the entries back."""
+"""The parser of each table, by its key. It takes the whole file; `facts.vocabulary.table` returns the entries."""
 
 WORD_TABLES = {"phrases": parse_phrases, "implied": parse_implied, "pairs": parse_pairs}
 """The tables that only `ask` reads. They take longer to parse than all the others."""

@@ -1,4 +1,4 @@
-"""The `collect` of a field or listing, and the `platforms` that it names -> the ways to find a fact."""
+"""Parses the `collect` of a field or listing, and the `platforms` that it refers to: how to find a fact."""
 
 from __future__ import annotations
 

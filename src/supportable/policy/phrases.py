@@ -1,4 +1,4 @@
-"""What the phrases of a vocabulary say. They turn words into facts, and never decide anything."""
+"""The data of a vocabulary's phrases. They turn words into facts, and never decide a verdict."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ COUNTS = (NODES, NODES_ADDED, NODES_IN_THE_END)
 """What a phrase may set besides fields: how many nodes there are, how many are added, and how many there will be."""
 
 AMOUNTS = ("number", "ordinal", "year", "version", "gb", "ms", "days", "domain", "town", "other-town")
-"""The slots that are no fields."""
+"""The slots that are not fields."""
 
 CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, TOWARDS, OR_LATER, OR_EARLIER = (
     "cluster",
@@ -33,7 +33,7 @@ KEEPS = ("target", "newer", "older", "first", "last", "asked", "both")
 
 
 class Formula(NamedTuple):
-    """A value that is worked out from slots: a sum of products, whose factors are whole numbers or names such as `$1` and `$nodes`."""
+    """A value computed from slots: a sum of products, whose factors are integers or names such as `$1` and `$nodes`."""
 
     terms: tuple[tuple[int | str, ...], ...]
 
@@ -73,4 +73,4 @@ class Phrase(NamedTuple):
 
 
 Indexed = tuple[frozenset[str] | None, bytes]
-"""A phrase as it is kept: stems of which a text must have one (`None`: any text), and the phrase, pickled."""
+"""A stored phrase: the stems of which a text must contain one (`None`: any text), and the pickled phrase."""

@@ -19,10 +19,11 @@ class Source(NamedTuple):
 
 
 class Procedure(NamedTuple):
-    """How `field` is changed where `before` and `after` hold, and who says so.
+    """How to change `field` where `before` and `after` hold, with the source.
 
-    `title` has `{value}` and `{nodes}`. `beside`: it is done on a new cluster; others do not fit where one is built anyway. `next_only`:
-    it leads to the next release alone. It takes `times` the `work` of the model, or the field's own. `order` is said in place of a path.
+    `title` may contain `{value}` and `{nodes}`. `beside`: it is done on a new cluster; if one is built anyway, only such procedures
+    apply. `next_only`: it leads only to the next release. It takes `times` the cost model's `work`, or the field's own work. `order` is
+    shown instead of a computed rollout.
     """
 
     field: str
@@ -72,7 +73,7 @@ class Note(NamedTuple):
 
 
 class Release(NamedTuple):
-    """A value of a field of numbers or versions, its name, and the day on which it came out (empty where that is not known)."""
+    """A numbered release: its value, name and release date (empty if unknown)."""
 
     value: Value
     name: str
@@ -94,7 +95,7 @@ class NumberedReleases(NamedTuple):
 
 
 class Setting(NamedTuple):
-    """A setting of each node with which a new system does not come, and that is made while it is set up."""
+    """A node setting that differs from a new operating system's default, and is made during setup."""
 
     after: Condition
     field: str
@@ -127,7 +128,7 @@ def numbered_releases(field: str) -> tuple[NumberedReleases, ...]:
 
 @per_catalogue
 def all_numbered_releases() -> tuple[NumberedReleases, ...]:
-    """Return the same for all fields."""
+    """Return the numbered releases of all fields."""
     return table("numbered_releases")
 
 

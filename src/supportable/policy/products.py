@@ -1,4 +1,4 @@
-"""The small tables of the vocabularies that tell the answer, plans, cases and lint about single products."""
+"""The small vocabulary tables with product-specific data for answers, plans, cases and lint."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Candidates(NamedTuple):
 
 
 class ClusterService(NamedTuple):
-    """`built_in`: it has no vendor apart from the system's. `kept_by_plans`: plans do not expect to replace it."""
+    """A cluster service. `built_in`: it comes from the operating system's vendor. `kept_by_plans`: plans do not expect to replace it."""
 
     id: str
     built_in: bool = False
@@ -28,7 +28,7 @@ class ClusterService(NamedTuple):
 
 
 class OtherSystem(NamedTuple):
-    """An operating system that no policy speaks of, and the words by which evidence names it."""
+    """An operating system that no policy covers, and the words that identify it in evidence."""
 
     name: str
     words: tuple[str, ...]
@@ -42,10 +42,10 @@ class ReleaseField(NamedTuple):
 
 
 class MinorReleases(NamedTuple):
-    """Where the last days of fixes for the minor releases of a family of systems are.
+    """Locates the end-of-fixes dates for the minor releases of an operating system family.
 
-    The pack whose first document is `document` has a matrix named after `table`, and one for each of the `offers` that can be bought.
-    `editions` has the offer that an edition includes.
+    The pack whose first document is `document` has a matrix named after `table`, and one for each of the `offers`. `editions` maps an
+    edition to the offer that it includes.
     """
 
     family: str
@@ -67,7 +67,7 @@ def cluster_service(value: object) -> ClusterService:
 
 
 def systems_without_policy() -> tuple[OtherSystem, ...]:
-    """Return the operating systems that no policy speaks of."""
+    """Return the operating systems that no policy covers."""
     return table("other_systems")
 
 
@@ -77,10 +77,10 @@ def release_fields() -> tuple[ReleaseField, ...]:
 
 
 def minor_releases(family: str) -> MinorReleases | None:
-    """Return where the days of a family's minor releases are."""
+    """Return where to find the dates of a family's minor releases."""
     return next((entry for entry in table("minor_releases") if entry.family == family), None)
 
 
 def impossible_combinations() -> tuple[Condition, ...]:
-    """Return the conditions that hold only for systems that nobody could build."""
+    """Return the conditions that hold only for impossible systems."""
     return table("impossible")

@@ -1,4 +1,4 @@
-"""`Question`: by which policies something is judged, and for which day. It is read once, and passed whole."""
+"""`Question`: the policies and dates to evaluate with. It is built once and passed on whole."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Question(NamedTuple):
-    """Documents (all when empty) and packs beside those that ship, the day judged for, and the day up to which publications count.
+    """The documents (empty: all), additional packs, the evaluation date, and the date up to which publications count.
 
-    `now` is the moment (UTC) where `as_of` is today, so that a waiver ends in its own time zone; it is empty where the day was named.
-    `cache` is where compiled packs are kept, `None` for nowhere.
+    `now` is the current UTC time if `as_of` is today, so that a waiver expires in its own time zone; it is empty for an explicit date.
+    `cache` is the folder for compiled packs, or `None`.
     """
 
     documents: tuple[str, ...] = ()

@@ -1,7 +1,7 @@
-"""Packs -> their heads: the few questions that tell, without the packs, of which of them no clause applies.
+"""Builds the heads of packs: a few conditions that show, without loading a pack, that none of its clauses applies.
 
-In: packs as `select` left them. Out: `Heads`, whose questions are one pack, compiled like any other: what many packs ask is asked once.
-What a reader would get wrong: a head never says that a clause applies; it says that none does, or nothing.
+All conditions are compiled into one pack, so shared ones are evaluated once. A head can only prove that no clause applies, never that
+one does.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from supportable.policy.compile import NOT_APPLICABLE, Compiled, Listings, Outco
 
 
 class Head(NamedTuple):
-    """A pack without its clauses, how many those are, the documents that they cite, and where its questions begin and end.
+    """A pack without its clauses, with their number, their documents, and the index range of its conditions.
 
-    The questions are `None` where a clause may apply to anything.
+    `questions` is `None` if a clause may apply to anything.
     """
 
     pack: Pack
@@ -28,18 +28,18 @@ class Head(NamedTuple):
 
 
 class Heads(NamedTuple):
-    """The heads of packs, in their order, and the questions of all of them."""
+    """The heads of packs in order, and their compiled conditions."""
 
     heads: tuple[Head, ...]
     questions: Compiled
 
     def silent(self, values: Mapping[str, Anything], listings: Listings) -> list[bool]:
-        """Return, for each pack, whether surely none of its clauses applies."""
+        """Return for each pack whether it is certain that none of its clauses applies."""
         codes = self.questions.run(values, listings).outcomes
         return [one.questions is not None and all(code == NOT_APPLICABLE for code in codes[slice(*one.questions)]) for one in self.heads]
 
     def skipped(self, number: int, open_pack: Callable[[], Compiled]) -> Compiled:
-        """Return a pack unopened."""
+        """Return a placeholder for a pack that is not loaded."""
         head = self.heads[number]
         return self.questions._replace(pack=head.pack, run=_says_nothing, skipped=SkippedPack(head.clauses, head.documents, open_pack))
 
@@ -61,7 +61,7 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
         known = bool(asked) or not pack.clauses
         heads.append(Head(pack=bare, clauses=len(pack.clauses), documents=documents, questions=(begin, len(questions)) if known else None))
     empty = Pack(id="heads", issuer="", subject="", revision="", tiers=(), documents=(), clauses=())
-    # Only the function is asked: its clauses would be most of what each run loads.
+    # Only the function is needed; its clauses would be most of what each run loads.
     return Heads(tuple(heads), compile_pack(empty._replace(clauses=tuple(questions)))._replace(pack=empty))
 
 
@@ -69,17 +69,17 @@ def _questions(pack: Pack) -> Iterator[Clause]:
     """Yield clauses that apply wherever a clause of the pack does; none where one may apply to anything."""
     asked: dict[frozenset[Condition], tuple[Condition, ...]] = {}
     for clause in pack.clauses:
-        # What is left of a condition without some of what it needs is FALSE only where the whole is.
+        # Dropping parts of a conjunction is safe: the rest is FALSE only if the whole is.
         parts = tuple(part for part in conjuncts(clause.applies) if _is_small(part))
         if not parts:
             return
         asked.setdefault(frozenset(parts), parts)
-    # A clause that needs all that another needs, and more, applies nowhere else.
+    # A clause with a superset of another's conditions adds nothing.
     least: Iterable[Condition] = [All(parts) for needed, parts in asked.items() if not any(other < needed for other in asked)]
     for condition, clause in zip(least, pack.clauses, strict=False):
         yield clause._replace(kind="statement", applies=condition, requires=None, caps=None)
 
 
 def _is_small(condition: Condition) -> bool:
-    """Whether a condition can be asked without the tables of its pack."""
+    """Whether a condition can be evaluated without its pack's tables."""
     return not any(isinstance(one, InMatrix) for one in walk(condition))

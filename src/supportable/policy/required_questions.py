@@ -1,6 +1,7 @@
-"""The tables `involved`, `questions`, `node_differences` and `not_covered`: who must answer what before anything is called supported.
+"""The vocabulary tables `involved`, `questions`, `node_differences` and `not_covered`.
 
-Where no clause answers a question, the answer names the question: silence of the documents is never support.
+They define which issuer must answer what before a deployment is called supported. If no clause answers a question, the answer lists it:
+silence is never support.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from supportable.facts.tuples import NamedTuple
 from supportable.facts.vocabulary import per_catalogue, ranked, table
 
 UNRELEASED = "unreleased-update"
-"""What a statement `answers` that applies to releases and updates which do not exist, or not yet."""
+"""The value of `answers` for a statement about releases and updates that do not exist, or not yet."""
 
 
 class Involvement(NamedTuple):
@@ -24,12 +25,12 @@ class Involvement(NamedTuple):
 
 
 class Needed(NamedTuple):
-    """A question that must be answered where `when` holds. Of several with one id the first that applies counts.
+    """A question that must be answered where `when` holds. Of several with one id, the first that applies counts.
 
-    A clause answers it that applies, holds, and `requires` all of these fields or one of `requires_any`, or reads all of `reads`, or one of
-    `reads_any`; or that names the question in its own `answers`. `life_cycle`: whether it has to come from life-cycle documents. `fine` is
-    said where the answer is yes, `ends` on the last day of it. `system`: it is left out where the system's maker is not asked.
-    `by_product`: documents answer it product by product, so their silence on the product is a gap of its own.
+    A clause answers it if it applies, holds, and requires all of `requires` or one of `requires_any`, or reads all of `reads` or one of
+    `reads_any`; or if it lists the question in `answers`. `life_cycle`: whether the clause must come from a life-cycle pack. `fine` is
+    shown if the answer is yes, and `ends` with its end date. `system`: skipped if the operating system's vendor is not involved.
+    `by_product`: documents answer it per product, so silence on the product is a separate gap.
     """
 
     id: str
@@ -80,7 +81,7 @@ def required_questions() -> tuple[Needed, ...]:
 
 
 def node_differences() -> tuple[FieldQuestion, ...]:
-    """Return the fields in which nodes seldom differ: where they are known to, a requirement that compares them has to apply."""
+    """Return the fields in which nodes rarely differ. If they do, a requirement that compares them must apply."""
     return ranked("node_differences")
 
 

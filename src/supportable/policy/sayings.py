@@ -1,8 +1,7 @@
-"""Sentences with places for values -> the sentence for one deployment.
+"""Fills sentence templates such as `Support for {workload.release|the product} ended[ on {end}].`
 
-In: `Support for {workload.release|the product} ended[ on {end}].` and what fills the places. Out: the sentence. A place names fields, the
-one wanted most first, and may end with words that stand where none has a value. What stands in square brackets is left out where one of its
-places has no value; elsewhere such a place makes the whole sentence unusable, and the caller says the rule instead.
+A placeholder lists fields in order of preference, and may end with fallback text. A part in square brackets is dropped if one of its
+placeholders has no value. Elsewhere, a missing value makes the sentence unusable, and the caller shows the rule instead.
 """
 
 from __future__ import annotations
@@ -13,7 +12,7 @@ from collections.abc import Callable
 from supportable.facts.fields import FIELDS
 
 PLACES = ("nodes", "end", "issuer")
-"""Places that are no fields: the names of the nodes that fail, the day on which what allows it ends, and who published the rule."""
+"""The placeholders that are not fields: the failing nodes, the end date, and the issuer."""
 
 _PLACE = re.compile(r"\{([^{}]+)\}")
 _OPTIONAL = re.compile(r"\[([^\[\]]*\{[^\[\]]*)\]")
@@ -21,7 +20,7 @@ _NAME = re.compile(r"[a-z_]+(?:\.[a-z0-9_]+)*|uses\.[a-z0-9-]+")
 
 
 def places_of(text: str) -> list[str]:
-    """Return the names that the places of a sentence ask for, in order.
+    """Return the names in a template's placeholders, in order.
 
     >>> places_of("{nodes}: {nodes.os.release|another system}[ until {end}]")
     ['nodes', 'nodes.os.release', 'end']
@@ -30,17 +29,17 @@ def places_of(text: str) -> list[str]:
 
 
 def _is_name(text: str, place: str) -> bool:
-    """Whether an alternative asks for a value; the last of several may be words."""
+    """Whether an alternative is a name. The last of several may be fallback text."""
     return bool(_NAME.fullmatch(text)) and ("|" not in place or "." in text or text in PLACES)
 
 
 def unknown_places(text: str) -> list[str]:
-    """Return the places that nothing can fill."""
+    """Return the unknown placeholders."""
     return [one for one in places_of(text) if one not in PLACES and one not in FIELDS]
 
 
 def filled(text: str, value: Callable[[str], str | None], *, capital: bool = True) -> str | None:
-    """Return the sentence with its places filled, `None` where one outside square brackets has no value; without `capital`, a part of one.
+    """Fill a template, or return `None` if a placeholder outside square brackets has no value. `capital` capitalises the result.
 
     >>> filled("Support for {workload.release|the product} ended[ on {end}].", lambda place: None)
     'Support for the product ended.'

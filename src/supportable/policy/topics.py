@@ -1,6 +1,6 @@
-"""Selects the clauses about topics: each counts only where its topics are stated, as a clause counts only on its dates.
+"""Selects topic clauses. Each counts only if its topics are stated, just as a clause counts only on its dates.
 
-In a selected clause, a topic that is not stated is not used.
+Within a selected clause, a topic that is not stated counts as unused.
 """
 
 from __future__ import annotations
@@ -94,12 +94,12 @@ def all_topic_clauses(pack: Pack) -> tuple[Clause, ...]:
 
 
 def with_topics(pack: Pack, stated: Collection[str]) -> Pack:
-    """Return a pack in which the clauses about these topics stand among the others, and no further ones can be selected."""
+    """Return a pack with the clauses for these topics merged in, and no further topic rules."""
     return pack._replace(clauses=(*pack.clauses, *topic_clauses(pack, stated)), topic_rules=()) if stated else pack
 
 
 def with_all_topics(pack: Pack) -> Pack:
-    """Return a pack in which every clause about a topic stands among the others, for tools that show or compare clauses."""
+    """Return a pack with all topic clauses merged in, for tools that show or compare clauses."""
     return pack._replace(clauses=(*pack.clauses, *all_topic_clauses(pack)), topic_rules=()) if pack.topic_rules else pack
 
 
@@ -167,14 +167,14 @@ def _clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str] | N
 
 
 def ruling_of(clause: Clause) -> str:
-    """Return in a few words what a clause about a topic makes of it."""
+    """Describe briefly whether a topic clause allows its topic."""
     if clause.requires == Always(FALSE):
         return "not allowed"
     return "allowed on a condition" if clause.requires is not None or clause.provided else "allowed"
 
 
 def closed(condition: Condition, stated: Collection[str] | None) -> Condition:
-    """Return a condition in which the topics that are not stated are not used; as it is for `None`."""
+    """Return a condition in which unstated topics count as unused; unchanged if `stated` is `None`."""
     match condition:
         case Is(field) | Order(field) | Present(field) if stated is not None and field.startswith(USES) and field not in stated:
             return Always(holds(condition, unused(field)))

@@ -1,7 +1,4 @@
-"""A pack x the fields -> problems. A pack without problems cannot raise while it is evaluated.
-
-In: a parsed pack. Out: every problem, each with the place of the clause or matrix it is about.
-"""
+"""Type-checks a parsed pack against the fields. A pack without problems cannot raise an exception during evaluation."""
 
 from __future__ import annotations
 
@@ -20,7 +17,7 @@ _EXAMPLE_KINDS = ("holds", "fails", "unknown")
 
 
 def check(pack: Pack, place: Place, examples: bool = True) -> list[Problem]:
-    """Return every problem of the pack; `place` stands for the pack as a whole. Without `examples` none are asked for."""
+    """Return every problem of a pack. `place` locates the pack as a whole. Examples are required only if `examples` is set."""
     return [
         *_check_names(pack, place),
         *_check_matrices(pack, place),
@@ -38,7 +35,7 @@ def _check_topic_rules(pack: Pack) -> Iterator[Problem]:
 
 
 def _check_topics(pack: Pack) -> Iterator[Problem]:
-    """A clause that read a topic would ask about it wherever nobody states it."""
+    """Report ordinary clauses that read a topic: they would ask about it for every deployment that does not state it."""
     for clause in pack.clauses:
         for topic in topics_in(fields_read(clause, pack.matrices))[:1]:
             hint = f"write a rule in `topics/*.yaml` with `of: {clause.id}`"

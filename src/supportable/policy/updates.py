@@ -1,6 +1,6 @@
-"""The packs that `supportable policy update` installed: where they are, which of them count, and which are signed.
+"""The packs installed by `supportable policy update`: their location, which of them are used, and which are signed.
 
-After an upgrade of the program its own packs may be newer than the installed ones; the newer revision counts.
+After an upgrade of the program, a built-in pack may be newer than an installed one. The newer revision is used.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ RECEIPT = "signed.yaml"
 
 
 def updates_folder(environment: Mapping[str, str]) -> Path | None:
-    """Return where updates are kept: `SUPPORTABLE_PACKS`, else the user's data folder; `None` where it is empty or there is no home.
+    """Return the updates folder: `SUPPORTABLE_PACKS`, else the user's data folder; `None` if it is empty or there is no home.
 
     >>> str(updates_folder({"HOME": "/home/eva"})), updates_folder({"SUPPORTABLE_PACKS": ""})
     ('/home/eva/.local/share/supportable/packs', None)
@@ -39,7 +39,7 @@ def readable_folder(folder: Path) -> Path:
 
 
 def updated_packs(folder: Path | None, named: Iterable[Path | str] = ()) -> tuple[Path, ...]:
-    """Return the packs of a folder of updates that are newer than those that ship, and that no named pack takes the place of."""
+    """Return the installed updates that are newer than the built-in packs and not replaced by a named pack."""
     if folder is None or not (folder := readable_folder(folder)).is_dir():
         return ()
     own = {one.resolve().name for one in pack_folders(tuple(Path(one) for one in named)) if one.parent != SHIPPED}

@@ -1,7 +1,6 @@
-"""`upkeep.yaml` of a pack -> where its documents are kept in public, and what was looked for and not found.
+"""Parses a pack's `upkeep.yaml`: the repositories of its documents, and the documents that were searched for and not found.
 
-In: the tree of the file, and the pack. Out: `Upkeep`, with every problem. It decides nothing: a pack without the file means the same, and
-an answer takes from it only the names of documents that are missing.
+The file never affects a verdict. An answer takes only the names of missing documents from it.
 """
 
 from __future__ import annotations
@@ -22,10 +21,9 @@ from supportable.policy.parse_values import texts_of
 
 
 class Kept(NamedTuple):
-    """Where the text of a document is kept: a repository, a file or folder in it, and the commit that was read, where that is known.
+    """A document's public source: the repository, the path in it, and the commit that was read, if known.
 
-    `branch` is the one on which the text is kept up to date, where that is not the main one. `parts` are further files that the text
-    includes.
+    `branch` is set if the text is not maintained on the main branch. `parts` are further files that it includes.
     """
 
     document: str
@@ -49,7 +47,7 @@ _COMMIT = re.compile(r"[0-9a-f]{7,40}")
 
 
 def kept_where(document: Document, upkeep: Upkeep) -> Kept | None:
-    """Return where the text of a document is kept in public: as the upkeep says, else as its address does; `None` where nobody knows."""
+    """Return a document's public source from the upkeep, else from its address, or `None`."""
     said = next((one for one in upkeep.kept_in if one.document == document.id), None)
     if said is not None:
         return said
@@ -70,7 +68,7 @@ _REPOSITORY = re.compile(r"[A-Za-z0-9._-]+/[A-Za-z0-9._-]+")
 
 
 def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
-    """Return what the file holds; what is wrong with it goes into `problems`."""
+    """Parse the file, adding any errors to `problems`."""
     if not isinstance(tree, Table):
         problems.say("`upkeep.yaml` must be a mapping", tree.place, "write `kept_in:` and `looked_for:`")
         return Upkeep()

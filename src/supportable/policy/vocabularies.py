@@ -1,4 +1,4 @@
-"""Fills the catalogue from the vocabularies of packs, from the cache where that holds them."""
+"""Fills the catalogue from the vocabularies of packs, using the cache if possible."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ from supportable.policy.pack_files import (
 
 
 def load_shipped() -> None:
-    """Fill the catalogue from the packs that ship. The package does so when it is imported."""
+    """Fill the catalogue from the built-in packs. This runs when the package is imported."""
     # All that is loaded here stays, so the garbage collector would walk it in vain.
     collecting = gc.isenabled()
     gc.disable()
     try:
         _load(_shipped_folders(), vocabulary.SHIPPED)
     finally:
-        # Now it counts as old.
+        # Move it to the oldest generation.
         if not gc.get_freeze_count():
             gc.freeze()
             gc.unfreeze()
@@ -43,7 +43,7 @@ def load_shipped() -> None:
 
 @cache
 def load_shipped_words() -> None:
-    """Add the phrases of the packs that ship, which most runs do not need."""
+    """Add the phrases of the built-in packs, which most runs do not need."""
     folders = _with_vocabulary(_shipped_folders())
     entries = _entries(folders)
     with vocabulary.LOCK:
@@ -84,7 +84,7 @@ def add_stored(*packs: Files) -> None:
     new = [files for files in packs if any(is_vocabulary(name) for name, _ in files) and _digest(files) not in known]
     if not new:
         return
-    # The tables of a pack that ships have to be whole before a stored copy takes them over.
+    # A built-in pack's tables must be complete before a stored copy reuses them.
     load_shipped_words()
     with vocabulary.LOCK:
         pairs = [(stored, vocabulary.latest(stored.pack)) for stored in _parsed(new)]

@@ -1,4 +1,4 @@
-"""The use cases of signed feeds: publish packs, update from a feed, stop trusting a key."""
+"""The commands for signed feeds: publish packs, update from a feed, and distrust a key."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class SigningKey(NamedTuple):
 
 
 def publish_feed(packs: Sequence[Path], feed: Path, key: SigningKey, *, days: int, today: str) -> str:
-    """Check the packs in these folders as `policy update` will, and publish them for so many days."""
+    """Check the packs in these folders as `policy update` will, and publish them with an expiry in `days`."""
     if feed.resolve() in key.path.resolve().parents:
         raise UsageError("the private key is inside the feed, where anyone could read it", None, "keep it in another folder")
     signer = None if key.create else keys.load_signer(key.path, key.password)

@@ -23,7 +23,7 @@ def fingerprint_of(key: Key) -> str:
 
 
 def parse_fingerprint(text: str) -> str:
-    """Return a fingerprint as somebody typed it, in its usual form."""
+    """Normalise a fingerprint entered by the user."""
     plain = re.sub(r"[\s:]", "", text.casefold())
     if not _FINGERPRINT.fullmatch(plain):
         raise UsageError(f"`{text}` is not a key fingerprint", None, "ask the publisher for it: it has 64 hexadecimal digits")

@@ -1,6 +1,6 @@
-"""What a search for paths works with: actions, what they cost, what they record, and which sets of work are tried together.
+"""The values used by the rollout search: actions, their costs, recorded changes, and the sets of work tried together.
 
-In: points and units. Out: values. What one would get wrong: an action that names nothing is a validation run.
+An empty action is a validation run.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from typing import NamedTuple
 from supportable.plan.path.works import NodeState, Point, Records, Unit, Works
 
 SETS_MAX = 40
-"""How many sets of work are tried together on nodes that are out, for one kind of node."""
+"""The most sets of work tried together during one outage, per group of nodes."""
 
 
 class Cost(NamedTuple):
-    """What a route is measured by: steps after which the deployment is below the level, times a node is out, and steps."""
+    """The cost of a route, compared in this order: steps below the target level, node outages, steps."""
 
     below: int = 0
     interruptions: int = 0
@@ -27,10 +27,10 @@ class Cost(NamedTuple):
 
 
 class Action(NamedTuple):
-    """What is done next. `whole`: these pieces of work come to these stations. Otherwise `many` nodes of the state `old` come to `new`.
+    """The next thing to do. `whole` moves deployment-wide tasks to new stations; otherwise `many` nodes go from `old` to `new`.
 
-    `then` is the same work on nodes of other states, `inside` what is done while the one node is out. `together`: all of that at one
-    moment, as where a new cluster takes over. `run_each`: a validation run follows each node. An action of nothing is a run alone.
+    `then` is the same work on nodes in other states. `inside` is done while the one node is offline. `together`: everything happens at
+    once, as in a cutover. `run_each`: validate after each node. An empty action is a validation run.
     """
 
     whole: tuple[tuple[int, int], ...] = ()
@@ -44,12 +44,12 @@ class Action(NamedTuple):
 
     @property
     def parts(self) -> tuple[Action, ...]:
-        """The rolls of an action, one for each state."""
+        """The rolling changes of an action, one per node state."""
         return (self._replace(then=()), *self.then)
 
 
 class Route(NamedTuple):
-    """Actions with what they cost. `best`: no order of rolling stages costs less; `broken`: rules that stood in the way of some orders."""
+    """Actions and their cost. `best`: no rolling order costs less. `broken`: compatibility rules that excluded some orders."""
 
     actions: tuple[Action, ...] | None
     cost: Cost
@@ -58,7 +58,7 @@ class Route(NamedTuple):
 
 
 class Freedom(NamedTuple):
-    """What an order may use: single nodes before or after the others, changes of the whole at one moment, a second set of machines."""
+    """What a rollout may use: pilot nodes, simultaneous deployment-wide changes, a second set of machines."""
 
     pilots: bool = False
     joint: bool = False
@@ -66,7 +66,7 @@ class Freedom(NamedTuple):
 
 
 def moved_to(point: Point, old: NodeState | None, new: NodeState | None) -> Point:
-    """Return a point with one node less of a state, or one more."""
+    """Return a point with one node removed from the state `old` and one added to `new`; either may be `None`."""
     counts = dict(point.nodes)
     for state, change in ((old, -1), (new, 1)):
         if state is not None:
@@ -84,7 +84,7 @@ def actions_back(came: Mapping[Point, tuple[Point, Action]], point: Point) -> tu
 
 
 def after_work(records: Records, units: Iterable[Unit], works: Works) -> Records:
-    """Return what is recorded after some work: the changes that it is, and that a run among it validates what came before."""
+    """Return the records after some work: its changes are added, and a validation run covers the earlier ones."""
     for unit in units:
         if works.recording and unit.move.records:
             records = records._replace(open=records.open | {unit.move.records})
@@ -99,7 +99,7 @@ def run_of(records: Records) -> Records:
 
 
 def few_of(ways: Sequence[Sequence[int]], old: tuple[int, ...], last: tuple[int, ...]) -> Iterable[tuple[int, ...]]:
-    """Yield all combinations where they are few, otherwise each single one, everything together, and everything but one."""
+    """Yield all combinations if there are few; otherwise everything together, each change alone, and all but one."""
     size = 1
     for one in ways:
         size *= len(one)
@@ -115,7 +115,7 @@ def few_of(ways: Sequence[Sequence[int]], old: tuple[int, ...], last: tuple[int,
 
 
 def choices_of(onward: Sequence[Sequence[tuple[int, int]]]) -> Iterable[tuple[tuple[int, int], ...]]:
-    """Yield sets of changes of the whole: pairs, and all together."""
+    """Yield sets of deployment-wide changes: all pairs, and everything together."""
     for at, some in enumerate(onward):
         for others in onward[at + 1 :]:
             yield from product(some, others)

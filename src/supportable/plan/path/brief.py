@@ -1,6 +1,6 @@
-"""A path -> its order in a few lines: a line a stage, by when, and whether support is kept on the way.
+"""Summarises a rollout: one line per stage, its deadlines, and whether the deployment stays supported throughout.
 
-In: a `Path`. Out: lines, printable and not yet escaped. Every step with the deployment after it is in `words`.
+The lines are printable but not escaped. `words` has the step-by-step form.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ from supportable.plan.schedule import Done
 from supportable.plan.words import inside, named
 
 MACHINES = frozenset(("nodes.os.release", "nodes.hypervisor", "cluster.service"))
-"""What is mostly done on machines beside the old ones."""
+"""Fields that are usually changed by building new machines."""
 
 _AT_ONCE = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 
 def order_of(path: Path, steps: Sequence[Done], *, machine: bool) -> tuple[tuple[str, ...], str]:
-    """Return a line for each stage, and what is supported on the way; a vendor's procedure for one of the `steps` goes before."""
+    """Return one line per stage, and the support status during the rollout. A vendor's procedure for a step takes precedence."""
     whole = path if any(one.kind == "together" for one in path.stages) else path.beside
     machines = whole is not None and any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
     own = [one.procedure.order for one in steps if one.procedure is not None and one.procedure.order]

@@ -1,8 +1,7 @@
-"""The last day on which a deployment is at a level, by packs with all their dates.
+"""Finds the last date on which a deployment stays at a level, using packs with all their dates.
 
-A pack is judged again only on the days of those rows that may be about the deployment, and on the days of its clauses and documents.
-Without a last day nothing that is known ends the level, which does not mean that it stays. The end of a release that was only assumed is
-nobody's deadline, and is passed over.
+A pack is re-evaluated only on the dates of its clauses, its documents, and the rows that may match the deployment. No last date means
+that no end is known, not that there is none. The end of support of a release that was only assumed is ignored.
 """
 
 from __future__ import annotations
@@ -25,22 +24,22 @@ from supportable.verdict.pack_days import PackDays
 
 RELEASES = ("workload.release", "nodes.os.release", "nodes.hypervisor_version")
 KEPT_MAX = 10_000
-"""The days of so many combinations of values are remembered for a pack."""
+"""The most value combinations whose dates are cached per pack."""
 STATES_MAX = 300
-"""The last days of so many deployments are: the plans of a fleet lead to few different ones."""
+"""The most deployments whose last date is cached. The plans of a fleet lead to few distinct ones."""
 
 
 class Last(NamedTuple):
-    """The last day at the level, `None` where nothing known ends it, and the requirements in the way from the day after on."""
+    """The last date at the level (`None`: no known end), and the requirements that are unmet from the next day."""
 
     day: str | None
     then: tuple[Requirement, ...] = ()
 
 
 class Days:
-    """When deployments that are at a level on a day cease to be, by the packs of one `Requirements`.
+    """Finds when deployments drop below the level of one `Requirements`.
 
-    With `surely`, only what surely fails ends the level, for what is unknown then was left open before.
+    With `surely`, only a definite failure counts, not a requirement that becomes unknown.
     """
 
     def __init__(self, ground: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, surely: bool = False) -> None:
@@ -55,9 +54,9 @@ class Days:
         self._found: dict[Hashable, Last] = {}
 
     def last(self, deployment: Deployment, only: Collection[str] | None = None, unnamed: Collection[str] = ()) -> Last:
-        """Return the last day on which no more is in the way of a deployment than on the first; with `only`, of these clauses.
+        """Return the last date on which no further requirement is unmet; with `only`, considering just these clauses.
 
-        `unnamed` are fields whose release nobody named, though its source does not show that.
+        `unnamed` are fields whose release was assumed although their source does not show it.
         """
         assumed = frozenset([*unnamed, *_assumed_releases(deployment)])
         key = (state_of(deployment), None if only is None else frozenset(only), assumed)
@@ -87,7 +86,7 @@ class Days:
         return Last(None)
 
     def _worse(self, dated: PackDays, day: str, today: Outcomes, then: Outcomes) -> Iterator[Requirement]:
-        """Yield the requirements that fail on a day and do not today, or that have come to be unknown."""
+        """Yield the requirements that fail on a date but not today, or that become unknown."""
         before, pack = dated.on(self.as_of).pack, dated.on(day).pack
         if before.clauses is pack.clauses and today.outcomes == then.outcomes:
             return
@@ -98,13 +97,13 @@ class Days:
                 yield Requirement(number=place, clause=clause, pack=pack, fields=tuple(fields_read(clause, pack.matrices)))
 
     def _is_silent(self, day: str, deployment: Deployment, listings: Listings) -> bool:
-        """Whether on a day nobody has a requirement for the deployment, or an issuer that was named has none."""
+        """Whether on a date no requirement applies to the deployment, or none of a named issuer."""
         speaking = {pack.whole.issuer for pack in self._packs if pack.on(day).run(deployment.values, listings).applies}
         return not speaking or not speaking.issuperset(self.ground.named)
 
 
 class _Turning:
-    """The days after `as_of` on which a pack may judge a deployment otherwise."""
+    """The dates after `as_of` on which a pack's verdict may change."""
 
     def __init__(self, pack: PackDays, as_of: str) -> None:
         self.pack, self._as_of = pack, as_of
@@ -116,7 +115,7 @@ class _Turning:
         for place, clause in enumerate(today.clauses):
             for name in self._tables.keys() & matrices_read(clause):
                 self._asked_by[name].append(place)
-        # A clause that does not apply today may come to: by a table, by its own dates, or by those of one that it yields to.
+        # A clause may start to apply through a table, its own dates, or those of a clause that it yields to.
         dated = {name for name, _, _ in pack.calendar.clauses} | {clause.id for clause in whole.clauses if clause.yields_to}
         dated |= {clause.id for clause in whole.clauses} - {clause.id for clause in today.clauses}
         self._always = {name for clause in whole.clauses if self._own and clause.id in dated for name in matrices_read(clause)}
@@ -124,7 +123,7 @@ class _Turning:
         self._kept: dict[tuple[object, ...], frozenset[str]] = {}
 
     def days(self, deployment: Deployment, today: Outcomes) -> set[str]:
-        """Return the days for a deployment whose clauses came out so `today`."""
+        """Return the dates for a deployment with the outcomes `today`."""
         found, codes = set(self._own), today.outcomes
         for name, table in self._tables.items():
             if name in self._always or any(codes[place] != NOT_APPLICABLE for place in self._asked_by[name]):
@@ -151,14 +150,14 @@ class _Turning:
 
 
 def _looked_up(table: Matrix, deployment: Deployment) -> set[tuple[Value | _Absent | None, ...]]:
-    """Return the values with which a table is asked: once for each item, where a column is about items."""
+    """Return the values to look up in a table: one tuple per item if a column belongs to a listing."""
     listing = next(filter(None, (FIELDS[column].listing for column in table.columns)), None)
     items: list[Mapping[str, Value | _Absent]] = [item.values for item in deployment.listing(listing).items] if listing else [{}]
     return {tuple([item.get(column, deployment.values.get(column)) for column in table.columns]) for item in items}
 
 
 def state_of(deployment: Deployment) -> Hashable:
-    """Return what is equal for deployments of which the same is known, wherever that was read."""
+    """Return a key that is equal for deployments with the same facts, regardless of their sources."""
     listings = (
         (name, listing.complete, listing.disputed, len(listing.ended), *map(_known_of, listing.items))
         for name, listing in deployment.listings.items()

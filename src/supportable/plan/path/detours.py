@@ -1,7 +1,7 @@
-"""Pieces of work -> the same ones with values in between: an operating system between two others, a service pack before a new release.
+"""Adds intermediate values to a rollout, such as an operating system between two others, or a service pack before a new release.
 
-In: `Works`. Out: units with further stations, and units that only pass. What one would get wrong: only values that documents name are
-tried, and what other work sets anew at such a value is chosen to leave as little in the way as possible, one field after the other.
+Only values that documents name are tried. Fields that an intermediate step resets are chosen greedily, one at a time, to leave the
+fewest requirements unmet.
 """
 
 from __future__ import annotations
@@ -17,16 +17,16 @@ from supportable.policy.compile import listings_of
 from supportable.verdict.deciding import FactRef
 
 STATIONS_MAX = 3
-"""How many values in between are tried for one piece of work, the ones with least in their way."""
+"""The most intermediate values tried per task, those with the fewest unmet requirements."""
 
 PASSING_MAX = 3
-"""How many fields that other work sets anew are tried before it."""
+"""The most fields that are tried as an update before the work that resets them."""
 
 
 def detours_of(works: Works, asked: frozenset[str]) -> list[tuple[Unit, ...]]:
-    """Return the units of some works once for each detour: with values in between for one, or with one that only passes.
+    """Return one variant of the tasks per detour: with intermediate values for one task, or with an extra temporary task.
 
-    `asked` are the fields that clauses in the way of the direct order ask about; no other detour could help.
+    `asked` are the fields read by the clauses that the direct order violates. No other detour could help.
     """
     found: list[tuple[Unit, ...]] = []
     for unit in works.units:
@@ -57,7 +57,7 @@ def _rank(field: str, value: Value | _Absent, order: Mapping[Value | _Absent, in
 
 
 def _between(works: Works, slot: FactRef, value: Value | _Absent, aim: Current) -> bool:
-    """Whether a value lies between what a slot is now and what it is to be, so that work could stop there."""
+    """Whether a value lies between a slot's current and target values, so that the work could pause there."""
     field, now = slot[0], works.base_value(slot)
     if field in LISTINGS or not FIELDS[field].comparable or aim is None or now is None or value in (now, aim, ABSENT):
         return False
@@ -69,7 +69,7 @@ def _between(works: Works, slot: FactRef, value: Value | _Absent, aim: Current) 
 
 
 def _station(works: Works, unit: Unit, slots: list[FactRef], value: Value | _Absent) -> tuple[dict[str | None, Effects], int]:
-    """Return what the work sets where it stops at a value, and how much is then in the way."""
+    """Return the effects of pausing the work at a value, and the number of requirements then unmet."""
     held: dict[FactRef, Current] = dict.fromkeys(slots, value)
     reset: dict[str, list[FactRef]] = {}
     for slot in slots:
@@ -101,7 +101,7 @@ def _options(works: Works, field: str, slots: list[FactRef]) -> Iterable[dict[Fa
 
 
 def _in_the_way(works: Works, held: Mapping[FactRef, Current]) -> int:
-    """Return how much is in the way where these slots are like this and all else is as it is; a broken rule counts more than all."""
+    """Count the unmet requirements with these slot values. A broken compatibility rule counts as 1000."""
     chosen = {slot: value for slot, value in held.items() if value is not None}
     made = changed(works.base, chosen, [slot for slot, value in held.items() if value is None])
     numbers = works.space.in_the_way(made.values, listings_of(made))
@@ -109,7 +109,7 @@ def _in_the_way(works: Works, held: Mapping[FactRef, Current]) -> int:
 
 
 def _passing(works: Works, number: int) -> Iterable[Unit]:
-    """Yield units for fields that other work sets anew, and that could be brought to a later value before it."""
+    """Yield temporary tasks for fields that could be updated before other work resets them."""
     found: dict[str, set[int]] = {}
     for unit in works.units:
         for field in unit.move.resets:

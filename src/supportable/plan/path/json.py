@@ -1,6 +1,6 @@
-"""A path -> the part of the JSON of a plan that has it: every step with the deployment after it, judged.
+"""The `path` part of a plan's JSON: every rollout step with the status after it.
 
-In: a `Path`. Out: a tree. What one would get wrong: null is "known not to be there"; a value that nobody knows is left out.
+Null means known to be absent; unknown values are omitted.
 """
 
 from __future__ import annotations

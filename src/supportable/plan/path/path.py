@@ -1,8 +1,7 @@
-"""A deployment and the choice of a plan -> the order of steps for a cluster, with every deployment on the way judged.
+"""Orders the changes of a plan into a rollout, and evaluates the deployment after every step.
 
-In: a `SearchSpace` and a choice of values for its slots. Out: `Path`: stages (what is done, over which nodes) and their steps, each with
-the deployment after it, the levels it has, what is in the way, and the last day on which it is at the level. What one would get wrong: the
-steps below the level are as few as rolling stages allow, not none; and a path without stages that has `blocked` is an answer, too.
+A rollout has as few steps below the target level as rolling stages allow, which may be more than none. If no order is possible, the
+result has no stages and `blocked` gives the reason.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ from supportable.verdict.judge import judge
 
 
 class StepChange(NamedTuple):
-    """A value that a step sets; `own`: by its own work, `does` says which; otherwise that work sets it anew beside."""
+    """A value that a step sets: directly if `own`, as described by `does`, otherwise through a reset."""
 
     field: str
     item: str | None
@@ -38,7 +37,7 @@ class StepChange(NamedTuple):
 
 
 class Standing(NamedTuple):
-    """What one issuer says: both ends, `None` where it says nothing."""
+    """An issuer's worst and best possible level, `None` if none of its requirements applies."""
 
     issuer: str
     worst: Level | None
@@ -53,7 +52,7 @@ class InTheWay(NamedTuple):
 
 
 class At(NamedTuple):
-    """A deployment on the way, judged. `last` has the last day at the level, `None` where it is not at it, or nobody asked."""
+    """An intermediate deployment with its evaluation. `last` is `None` if it is below the level or no dates were requested."""
 
     deployment: Deployment
     standings: tuple[Standing, ...]
@@ -70,8 +69,8 @@ class At(NamedTuple):
 class PathStep(NamedTuple):
     """One step, and the deployment after it.
 
-    `kind` is `change` (of the whole, of a node that stays in, or of all at one moment), `out` (a node leaves the cluster), `back` (it
-    returns, changed) or `validate`. `out` are the nodes that are out after it.
+    `kind` is `change` (no node goes offline separately), `out` (a node leaves the cluster), `back` (it rejoins, changed) or `validate`.
+    `out` are the nodes that are offline after the step.
     """
 
     number: int
@@ -83,9 +82,9 @@ class PathStep(NamedTuple):
 
 
 class Stage(NamedTuple):
-    """Steps with one purpose. `kind` is `whole`, `roll`, `together` (all at one moment) or `validate`.
+    """Steps with one purpose. `kind` is `whole`, `roll`, `together` (all at once) or `validate`.
 
-    `does` has the field of each work, its words, and the value it leads to; `at_once` nodes are out at a time.
+    `does` has the field, description and target value of each task. `at_once` nodes are offline at a time.
     """
 
     kind: str
@@ -96,18 +95,18 @@ class Stage(NamedTuple):
 
 
 class Block(NamedTuple):
-    """A rule that an order would break, and the work that would break it."""
+    """A compatibility rule that an order would break, and the work that would break it."""
 
     rule: Requirement
     by: tuple[tuple[str, Current], ...]
 
 
 class Path(NamedTuple):
-    """The answer.
+    """A rollout.
 
-    `looks` are facts that the path counts on and that nobody knows yet. `best`: no order of rolling stages has fewer steps below the level,
-    interruptions and steps. `detours` are fields that are brought to a value in between. Where `blocked` is not empty there is no way.
-    `beside` is the path with a second set of machines, where that is below the level for fewer steps.
+    `looks` are unknown facts that it relies on. `best`: no rolling order has fewer steps below the level, outages and steps. `detours`
+    are the fields that pass through an intermediate value. If `blocked` is not empty, no order is possible. `beside` is the rollout with
+    a second set of machines, if that has fewer steps below the level.
     """
 
     level: Level
@@ -135,10 +134,10 @@ class Path(NamedTuple):
 
 
 def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, days: Days | None = None) -> Path:
-    """Return the path from the deployment of a space to a choice of values.
+    """Return the rollout from a search space's deployment to a choice of values.
 
-    `out_at_once`: so many nodes are out at a time at most, without it an eighth of them and at least one. With `days` every deployment
-    at the level says until when it is.
+    `out_at_once` is the most nodes offline at a time; by default an eighth, and at least one. With `days`, every intermediate deployment
+    at the level gets its end date.
     """
     routed = route_of(Works(space, choice))
     path = _path(routed, days, out_at_once)
@@ -165,7 +164,7 @@ def _block(works: Works, search: Search, number: int, action: Action) -> Block:
 
 
 def _value(unit: Unit, at: int) -> Current:
-    """Return the value that a piece of work leads to at a station."""
+    """Return the value that a task sets at a station."""
     effects = next(iter(unit.stations[at - 1].values()))
     return next(value for (field, _), value in effects.items() if field == unit.field)
 
@@ -175,7 +174,7 @@ def _rolls(action: Action) -> bool:
 
 
 class _Walk:
-    """Goes along a route by the names of nodes, and judges every deployment by its values."""
+    """Replays a route on the named nodes, and evaluates every intermediate deployment."""
 
     def __init__(self, works: Works, search: Search, days: Days | None, out_at_once: int | None) -> None:
         self.works, self.search, self.days = works, search, days
@@ -193,7 +192,7 @@ class _Walk:
         self._now: Deployment
 
     def stages(self, actions: Sequence[Action]) -> Iterable[Stage]:
-        """Yield the stages; rolls of the same work that follow each other are one."""
+        """Yield the stages, merging consecutive rolling changes of the same work."""
         parts = [part for one in actions for part in (one.parts if one.old is not None and not one.together else (one,))]
         while parts:
             same = 1
@@ -265,14 +264,14 @@ class _Walk:
         return Point(self.whole, tuple(sorted(counts.items())), self.records)
 
     def _batch(self, action: Action) -> int:
-        """Return how many nodes are out at a time: as many as may be, where that is below the level no more often than one by one."""
+        """Return the largest allowed batch size that has no more steps below the level than one node at a time."""
         if not self.search.takes_out(action) or self.at_once == 1 or action.run_each:
             return 1
         alone = self._below(action, 1)
         return next((size for size in range(self.at_once, 1, -1) if self._below(action, size) <= alone), 1)
 
     def _below(self, action: Action, batch: int) -> int:
-        """Return after how many steps of a roll the deployment is below the level; a broken rule counts as more than all."""
+        """Count the steps of a rolling change that are below the level. A broken compatibility rule outweighs all others."""
         old, new = action.old, action.new
         assert old is not None and new is not None
         counts = dict(self._point().nodes)
@@ -334,10 +333,10 @@ class _Walk:
         does = move.does if move is not None else ""
         return tuple(StepChange(field=RUN, item=kind, old=None, new=self.works.run, own=True, does=does) for kind in sorted(before.open))
 
-    # The deployment as it is.
+    # The current deployment.
 
     def here(self) -> At:
-        """Return the deployment as it is now, judged."""
+        """Return the current deployment with its evaluation."""
         works = self.works
         deployment = works.deployment(self.whole, self.nodes, self.out, self.records)
         self._now = deployment
@@ -355,7 +354,7 @@ class _Walk:
         return at._replace(last=self._last(deployment)) if self.days is not None and at.met else at
 
     def _last(self, deployment: Deployment) -> Last:
-        # Rows that are not in force yet may tell more apart than the clauses of today.
+        # Future rows may distinguish nodes that today's clauses do not.
         own = frozenset((item.name, *item.values.items()) for one in deployment.listings.values() for item in one.items)
         alike = frozenset(frozenset(one[1:]) for one in own)
         key = (frozenset(deployment.values.items()), alike, len(own))

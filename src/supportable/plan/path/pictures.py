@@ -1,7 +1,7 @@
-"""A path -> where the parts of its picture stand: a column a step, a row a node, below them what each issuer says, and the deadlines.
+"""Lays out the diagram of a rollout: a column per step, a row per node, then the level by vendor and the deadlines.
 
-In: a `Path`. Out: places in per cent of the room there is, as texts (`fleet_pictures`). What one would get wrong: everything is read
-from the deployments that were judged, not from the steps; a node that is not among the nodes of a deployment is out.
+Positions are percentages of the width, as strings. Everything is read from the evaluated deployments, not from the steps: a node that is
+missing from a deployment is offline.
 """
 
 from __future__ import annotations
@@ -23,14 +23,14 @@ OUT = "out"
 PATTERNS = 8
 _STATES = ("full", "limited", "unsupported", "undecided", "silent")
 _LEAST = 12
-"""A stage, and the ends, are as wide as one in so many steps at least."""
+"""A stage, and each end column, is at least one in this many steps wide."""
 
 _ROOM = {"letter": (3_500, 3_500), "out": (10_000, 4_000), "word": (34_000, 9_000), "number": (7_000, 2_600)}
-"""What each needs to be shown on a phone, and where there is room; in thousandths of one per cent."""
+"""The width that each label needs on a phone and on a wide screen, in thousandths of a per cent."""
 
 
 class Piece(NamedTuple):
-    """A part of a row: what it shows, the word in it (`rare`: only where there is room), where it stands, and the middle for the word."""
+    """A segment of a row: what it shows, its label (`rare`: only on wide screens), and its position."""
 
     shows: str
     word: str
@@ -41,14 +41,14 @@ class Piece(NamedTuple):
 
 
 class Row(NamedTuple):
-    """A row: whose it is, and its parts from left to right."""
+    """A named row with its segments from left to right."""
 
     name: str
     pieces: tuple[Piece, ...]
 
 
 class Heading(NamedTuple):
-    """A word above or below the columns, and more of it; `rare`: only where there is room."""
+    """A label above or below the columns, with an optional suffix. `rare`: only on wide screens."""
 
     text: str
     middle: str
@@ -57,7 +57,7 @@ class Heading(NamedTuple):
 
 
 class Due(NamedTuple):
-    """A deadline: the day, the edge to be past by then, and whether its words stand after it, because there is no room before."""
+    """A deadline: the date, its position, and whether the label goes to its right for lack of room."""
 
     day: str
     step: int
@@ -66,7 +66,7 @@ class Due(NamedTuple):
 
 
 class Look(NamedTuple):
-    """How something that a row shows is drawn, and what it is in words."""
+    """A legend entry: the pattern, its letter and its description."""
 
     shows: str
     letter: str
@@ -74,7 +74,7 @@ class Look(NamedTuple):
 
 
 class Picture(NamedTuple):
-    """All of it; `edges` stand between the stages."""
+    """The whole diagram. `edges` separate the stages."""
 
     heads: tuple[Heading, ...]
     edges: tuple[str, ...]
@@ -118,7 +118,7 @@ def picture(path: Path) -> Picture | None:
 
 
 def _edges(path: Path) -> tuple[list[int], list[int]]:
-    """Return the edges of all columns (as it is now, each step, afterwards), and those of the stages."""
+    """Return the edges of all columns (before, each step, after), and those of the stages."""
     least = Fraction(len(path.steps), _LEAST)
     widths: list[Fraction] = [max(Fraction(1), least)]
     stages = [0, 1]
@@ -135,11 +135,11 @@ def _edges(path: Path) -> tuple[list[int], list[int]]:
 
 
 _Runs = Callable[[Deployment], Sequence[tuple[str, Current]] | None]
-"""What somebody runs in a deployment, field by field; `None` where it is out."""
+"""Returns the field values of a row in a deployment, or `None` if its node is offline."""
 
 
 def _shown(path: Path) -> list[tuple[str, _Runs]]:
-    """Return whose rows there are: of the whole where anything of it is changed, and one a node where something of them is."""
+    """Return the rows: one for deployment-wide changes, if any, and one per node if nodes change."""
     nodes = [one.name for one in path.start.deployment.listing("nodes").items]
     own = [one for step in path.steps for one in step.changes if one.own and one.field != RUN]
     of_nodes = list(dict.fromkeys(one.field for one in own if one.item in nodes))
@@ -173,7 +173,7 @@ def _of_node(name: str, fields: Sequence[str]) -> _Runs:
 
 
 def _look(looks: dict[object, Look], runs: Sequence[tuple[str, Current]] | None) -> Look:
-    """Return how something is drawn; the same thing always alike."""
+    """Return the legend entry for some values, reusing it for equal values."""
     if runs is None:
         return Look(OUT, OUT, ())
     key = tuple(runs)
@@ -197,7 +197,7 @@ def _state(at: At, issuer: str) -> str:
 
 
 def _pieces(shown: Sequence[_One], edges: Sequence[int], told: Callable[[_One], tuple[str, str, str]]) -> tuple[Piece, ...]:
-    """Return columns that show the same beside each other as one piece, with its word where that fits."""
+    """Merge equal adjacent columns into segments, labelled where the label fits."""
     found: list[Piece] = []
     begin = 0
     for at in range(1, len(shown) + 1):
@@ -236,7 +236,7 @@ def _heads(path: Path, edges: Sequence[int]) -> list[Heading]:
 
 
 def _numbers(count: int, edges: Sequence[int]) -> list[Heading]:
-    """Return the numbers of the steps below their columns, as many as there is room for."""
+    """Return the step numbers below the columns, as many as fit."""
     found: list[Heading] = []
     shown = wide = -100_000
     always, roomy = _ROOM["number"]

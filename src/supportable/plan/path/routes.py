@@ -1,7 +1,6 @@
-"""Works -> the best route that is found: plain stages first, and more freedom only where those are below the level.
+"""Chooses the best route: plain rolling stages first, and more freedom only if those drop below the level.
 
-In: `Works`. Out: `Routed`: a route, with the works and the search it belongs to. What one would get wrong: each further freedom (what
-is set anew comes out as it was, single nodes first, a value in between) is taken only where it saves a step below the level.
+Further options (restoring reset values, pilot nodes, intermediate values) are used only if they improve the route.
 """
 
 from __future__ import annotations
@@ -15,17 +14,17 @@ from supportable.plan.path.search import Search
 from supportable.plan.path.works import Works
 
 PILOTS_MAX = 3_000
-"""How many actions the search with single nodes weighs before it gives up."""
+"""The most actions that the search with pilot nodes considers."""
 
 DETOUR_MAX = 600
-"""How many actions the search for one detour weighs before it gives up."""
+"""The most actions that the search for one detour considers."""
 
 DETOURS_MAX = 6
-"""How many detours are tried."""
+"""The most detours tried."""
 
 
 class Routed(NamedTuple):
-    """A route, what it is made of, and the fields that it brings to a value in between."""
+    """A route, its tasks and search, and the fields that pass through an intermediate value."""
 
     works: Works
     search: Search
@@ -34,7 +33,7 @@ class Routed(NamedTuple):
 
 
 def route_of(works: Works) -> Routed:
-    """Return the best route; its actions are `None` where rules of the model leave no way at all."""
+    """Return the best route. Its actions are `None` if the compatibility rules exclude every order."""
     search = Search(works)
     found = Routed(works, search, search.best())
     if found.route.actions is None:
@@ -52,13 +51,13 @@ def route_of(works: Works) -> Routed:
 
 
 def beside_of(routed: Routed, below: int) -> Routed | None:
-    """Return a route by which a second set of machines takes over, if it is below the level for fewer steps."""
+    """Return a route with a cutover to a second set of machines, if it has fewer steps below the level."""
     route = routed.search.best(Freedom(beside=True), below)
     return None if route.actions is None else routed._replace(route=route)
 
 
 def _as_before(found: Routed) -> Routed:
-    """Let what is set anew come out as it was, in as few fields as it takes, where clauses in the way ask for it."""
+    """Restore reset fields to their old values where unmet clauses need it, in as few fields as possible."""
     works = found.works
     asked = _asked(found)
     kept = {slot: value for slot, value in works.unset().items() if slot[0] in asked}
@@ -95,7 +94,7 @@ def _by_detours(found: Routed) -> Routed:
 
 
 def _asked(found: Routed) -> frozenset[str]:
-    """Return the fields that the clauses in the way of a route ask about."""
+    """Return the fields read by the clauses that are unmet along a route."""
     assert found.route.actions is not None
     numbers = found.search.in_the_way_along(found.route.actions)
     requirements = found.works.space.ground.requirements

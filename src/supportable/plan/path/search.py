@@ -1,8 +1,8 @@
-"""Pieces of work -> the order in which they are done, in rolling stages: few steps below the level, few interruptions, few steps.
+"""Orders tasks into rolling stages, minimising steps below the level, then node outages, then steps.
 
-In: `Works`. Out: `Route`: actions, each a change of the whole, a piece or several rolled over nodes that are alike, or a validation run. A*
-over how far the work has come; what a roll costs follows from at most six deployments, however many nodes there are. What one would get
-wrong: the order is best among rolling stages; one that goes back and forth between nodes could be a little shorter.
+The search is A* over the progress of the tasks. An action is a deployment-wide change, a rolling change over identical nodes, or a
+validation run. The cost of a rolling change follows from at most six deployments, whatever the number of nodes. The result is optimal
+among rolling stages; an order that alternates between nodes could be slightly shorter.
 """
 
 from __future__ import annotations
@@ -15,22 +15,22 @@ from supportable.plan.path.actions import Action, Cost, Freedom, Route, actions_
 from supportable.plan.path.works import NodeState, Point, Records, Seen, Unit, Works
 
 ACTIONS_MAX = 6_000
-"""How many actions one search weighs before it takes the best order at hand."""
+"""The most actions that one search considers before it completes the order greedily."""
 
 ACTIONS_A_LOOK = 5
-"""How many actions may be weighed in the time that judging one more deployment takes."""
+"""Evaluating one deployment takes about as long as considering this many actions."""
 
 KINDS_MAX = 3
-"""Of how many kinds of nodes each may be worked on by itself; where there are more, work is rolled over all that need it."""
+"""Up to this many node states are handled separately; with more, work is rolled over all nodes that need it."""
 
 PARTS_MAX = 2
-"""Into how many parts nodes that are alike may have come apart before a single one is no longer worked on by itself."""
+"""A pilot node is split off only while its group has fewer states than this."""
 
 NO_BOUND = 1 << 40
 
 
 class Search:
-    """Searches the orders of one set of works."""
+    """Searches the orders of one set of tasks."""
 
     def __init__(self, works: Works) -> None:
         self.works = works
@@ -44,7 +44,7 @@ class Search:
         self._rolled: dict[object, Cost | None] = {}
 
     def is_goal(self, point: Point) -> bool:
-        """Whether all work is done, and what was recorded on the way was validated as far as that helps."""
+        """Whether all tasks are done, and recorded changes have been validated if that helps."""
         if not all(at == aim or not aim for at, aim in zip(point.whole, self.goal_whole, strict=True)):
             return False
         return all(self._done(state) for state, _ in point.nodes) and not self._run_helps(point)
@@ -59,9 +59,9 @@ class Search:
         return all(at == aim or not aim for at, aim in zip(state[1], self.goals[state[0]], strict=True))
 
     def best(self, freedom: Freedom = Freedom(), below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> Route:  # noqa: B008 - a value
-        """Return the best route with fewer than `below` steps below the level; `actions` is `None` where there is none.
+        """Return the best route with fewer than `below` steps below the level; its `actions` are `None` if there is none.
 
-        After `actions_max` actions it gives up, or, where there is no bound, takes what is cheapest at each point.
+        After `actions_max` actions the search gives up or, without a bound, continues greedily.
         """
         start = self.works.start
         done: set[Point] = set()
@@ -89,12 +89,12 @@ class Search:
                 least = self._least(after)
                 pushed += 1
                 rank = (whole.below + least[0], whole.interruptions + least[1], whole.steps + least[2])
-                # Of two that cost the same, the one without work inside a visit reads better.
+                # At equal cost, prefer the order without nested work, which is easier to read.
                 heappush(queue, (*rank, bool(action.inside), -pushed, after))
         return Route(actions=None, cost=Cost(below), best=True, broken=tuple(self.broken.items()))
 
     def in_the_way_along(self, actions: Iterable[Action]) -> frozenset[int]:
-        """Return the requirements that are in the way anywhere on a route."""
+        """Return the requirements that are unmet anywhere on a route."""
         point = self.works.start
         self.works.watched = set(self._seen(point).in_the_way)
         for action in actions:
@@ -120,7 +120,7 @@ class Search:
         return point
 
     def _any_way(self, point: Point, came: dict[Point, tuple[Point, Action]], cost: Cost) -> Route:
-        """Return a route that takes the cheapest action at every point, once the search has become too long."""
+        """Complete a route greedily, once the search has reached its limit."""
         actions = list(actions_back(came, point))
         while not self.is_goal(point):
             onward = [one for one in self._onward(point, Freedom()) if one[0].whole or one[0].many]
@@ -132,7 +132,7 @@ class Search:
         return Route(actions=tuple(actions), cost=cost, best=False, broken=tuple(self.broken.items()))
 
     def _least(self, point: Point) -> Cost:
-        """Return what is left at least."""
+        """Return a lower bound on the remaining cost."""
         steps = sum(1 for at, aim in zip(point.whole, self.goal_whole, strict=True) if at < aim)
         interruptions = 0
         for state, count in point.nodes:
@@ -169,7 +169,7 @@ class Search:
                 yield Action(), after, Cost(int(bool(seen.in_the_way)), 0, 1)
 
     def _changes(self, point: Point) -> Iterable[tuple[int, int]]:
-        """Yield the changes of the whole that can be made next: the number of the work, and the station it comes to."""
+        """Yield the possible next deployment-wide changes, as task number and station."""
         for number, (unit, done) in enumerate(zip(self.works.whole, point.whole, strict=True)):
             if done < len(unit.stations) and not self._overtaken(unit, point, None) and self._in_order(unit, point):
                 yield from ((number, at) for at in range(done + 1, len(unit.stations) + 1))
@@ -191,7 +191,7 @@ class Search:
                 yield action, after, Cost(int(bool(seen.in_the_way)), 0, 1)
 
     def _visits(self, point: Point, action: Action) -> Iterable[tuple[Action, Point, Cost]]:
-        """Yield a visit of one node, while which something else is done: a change of the whole, or a setting of all other nodes."""
+        """Yield outages of one node during which a deployment-wide change, or a setting on all other nodes, is made."""
         assert action.old is not None
         away = moved_to(point, action.old, None)
         out = self._seen(away)
@@ -221,7 +221,7 @@ class Search:
                 yield rolls[0]._replace(then=tuple(rolls[1:]))
 
     def _everything(self, point: Point) -> Iterable[tuple[Action, Point, Cost]]:
-        """Yield all that is left, done at one moment."""
+        """Yield the action that does all remaining work at once."""
         whole = tuple((number, aim) for number, (at, aim) in enumerate(zip(point.whole, self.goal_whole, strict=True)) if at < aim)
         rolls = [
             Action(whole=(), old=state, new=(state[0], self.goals[state[0]]), many=count)
@@ -240,7 +240,7 @@ class Search:
             yield action, after, Cost(int(bool(seen.in_the_way)), out, 1)
 
     def _in_order(self, unit: Unit, point: Point) -> bool:
-        """Whether the work that comes before is done, on the whole and on every node."""
+        """Whether a task's prerequisites are done, deployment-wide and on every node."""
         if not unit.after:
             return True
         wholes = zip(self.works.whole, point.whole, strict=True)
@@ -250,7 +250,7 @@ class Search:
         return all(state[1][at] >= self.goals[state[0]][at] for state, _ in point.nodes for at in before)
 
     def _overtaken(self, unit: Unit, point: Point, state: NodeState | None) -> bool:
-        """Whether a detour has become pointless, because what it leads to is done."""
+        """Whether a detour is obsolete, because the work that it prepares is done."""
         if not unit.overtaken_by:
             return False
         done = [one.number for one, at in zip(self.works.whole, point.whole, strict=True) if at]
@@ -261,7 +261,7 @@ class Search:
         return any(unit.passing and self.works.groups[state[0]][0] in unit.nodes for unit in self.works.on_nodes)
 
     def _sets_of(self, state: NodeState) -> tuple[NodeState, ...]:
-        """Return the states that one visit of a node can lead to: settings one by one, and sets of work while it is out."""
+        """Return the states that a node can reach in one visit: single settings, or sets of work while it is offline."""
         if state not in self._sets:
             name, units = self.works.groups[state[0]][0], self.works.on_nodes
             done = {unit.number for unit, at in zip(units, state[1], strict=True) if at}
@@ -275,7 +275,7 @@ class Search:
         return self._sets[state]
 
     def _all_kinds(self, states: Sequence[NodeState], counts: dict[NodeState, int]) -> Iterable[Action]:
-        """Yield rolls over all nodes that need some work, whatever their state."""
+        """Yield rolling changes over all nodes that need some work, whatever their state."""
         sets: dict[tuple[tuple[int, int], ...], None] = {}
         for state in states:
             for _, new in self._sets_of(state):
@@ -298,11 +298,11 @@ class Search:
         return (len(moved) == 1 or any(unit.takes_out for unit in moved)) and all(numbers.isdisjoint(unit.overtaken_by) for unit in moved)
 
     def takes_out(self, action: Action) -> bool:
-        """Whether the nodes of a roll leave the cluster."""
+        """Whether a rolling change takes its nodes offline."""
         return self._work(action)[1]
 
     def moved(self, action: Action) -> list[Unit]:
-        """Return the work that is rolled over nodes of one state."""
+        """Return the tasks of a rolling change over nodes in one state."""
         return self._work(action)[0]
 
     def _work(self, action: Action) -> tuple[list[Unit], bool]:
@@ -343,7 +343,7 @@ class Search:
         return Point(tuple(whole), tuple(sorted((state, count) for state, count in counts.items() if count)), records)
 
     def _roll(self, point: Point, action: Action) -> Cost | None:
-        """Return what rolling one node after the other costs, `None` where it would break a rule."""
+        """Return the cost of a rolling change one node at a time, or `None` if it would break a compatibility rule."""
         assert action.old is not None and action.new is not None
         counts, all_nodes = dict(point.nodes), point.number
         others = frozenset(counts) - {action.old, action.new}

@@ -1,7 +1,7 @@
-"""A path -> what a page says of it, as plain values: stages, steps, what holds after each, and by when to be past it.
+"""Describes a rollout for reports: its stages, steps, intermediate statuses and deadlines.
 
-In: a `Path`. Out: `PathPage`; every text in it is printable and not yet escaped for any format. What one would get wrong: the deployment
-*before* a step has the deadline, for it is what stops being at the level; so a deadline names the step to have done by then.
+All text is printable but not escaped. It is the deployment *before* a step that expires, so a deadline names the step that must be
+complete by then.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 
 class Deadline(NamedTuple):
-    """Have a step done by the end of a day, or the level is lost; and what is in the way from the day after on."""
+    """A step that must be complete by a date to keep the level, and the requirements that are unmet from the next day."""
 
     day: str
     step: int
@@ -31,10 +31,10 @@ class Deadline(NamedTuple):
 
 
 class AtLines(NamedTuple):
-    """A deployment on the way in words.
+    """The description of an intermediate deployment.
 
-    `issuers` is what each of them says, with its state; `state` the worst of them. `last` is the last day at the level, empty where it is
-    not at it or nothing known ends it.
+    `issuers` has each level text with its state, and `state` is the worst of these. `last` is the last date at the level; it is empty if
+    the deployment is below the level or no end is known.
     """
 
     issuers: tuple[tuple[str, str], ...]
@@ -45,12 +45,12 @@ class AtLines(NamedTuple):
 
     @property
     def says(self) -> str:
-        """What issuers say, in one text."""
+        """The levels of all issuers, as one text."""
         return "; ".join(text for text, _ in self.issuers)
 
 
 class PathStepLines(NamedTuple):
-    """A step in words; `beside` is what other work sets anew, `same` whether all that is said of the deployment was said before."""
+    """The description of a step. `beside` lists what it resets; `same`: the status is unchanged."""
 
     number: int
     kind: str
@@ -62,7 +62,7 @@ class PathStepLines(NamedTuple):
 
 
 class StageLines(NamedTuple):
-    """A stage in words: how it is done, the work, and its steps; `throughout` is what is said all the way, where nothing changes in it."""
+    """The description of a stage. `throughout` is its status, if that never changes during the stage."""
 
     number: int
     kind: str
@@ -73,7 +73,7 @@ class StageLines(NamedTuple):
 
 
 class PathPage(NamedTuple):
-    """All that is said of a path, in the order in which it is said; `clauses` are those in the way anywhere, each once."""
+    """The description of a rollout, in display order. `clauses` are those that are unmet at any point."""
 
     answer: str
     notes: tuple[str, ...]
@@ -87,7 +87,7 @@ class PathPage(NamedTuple):
 
 
 def path_page(path: Path) -> PathPage:
-    """Return what is said of a path."""
+    """Describe a rollout."""
     in_the_way = [one.requirement for at in (path.start, *(step.after for step in path.steps)) for one in at.in_the_way]
     due = deadlines(path)
     dated = [one for deadline in due for one in deadline.then]
@@ -181,14 +181,14 @@ def _at(at: At) -> AtLines:
 
 
 def state_at(standing: Standing) -> str:
-    """Return what an issuer says as pictures name it: a level, `undecided` or `silent`."""
+    """Return an issuer's state for diagrams: a level, `undecided` or `silent`."""
     if standing.worst is None or standing.best is None:
         return "silent"
     return standing.worst.word if standing.worst == standing.best else "undecided"
 
 
 def until(at: AtLines) -> str:
-    """Return until when a deployment is at the level, in words that follow what is said of it; empty where nothing known ends it."""
+    """Return the suffix " until DATE" for a status, or nothing if no end is known."""
     return f" until {at.last}" if at.last else ""
 
 
@@ -199,7 +199,7 @@ def clause_name(requirement: Requirement) -> str:
 
 
 def issuers_say(standings: Iterable[Standing]) -> tuple[tuple[str, str], ...]:
-    """Return what issuers say of a deployment, those together that say the same, each with its state."""
+    """Describe the levels of a deployment, grouping issuers with the same level, each with its state."""
     alike: dict[tuple[str, str], list[str]] = {}
     for one in standings:
         if one.worst is not None and one.best is not None:
@@ -239,7 +239,7 @@ def _how(stage: Stage) -> str:
     if stage.kind == "roll":
         return f"Rolling change on {nodes}, {_NUMBERS.get(stage.at_once, str(stage.at_once))} at a time"
     if stage.kind == "together":
-        # No order of single changes was allowed, or as good.
+        # No order of single changes was allowed, or equally good.
         return f"All at once{' on ' + nodes if nodes else ''}: stop everything, or switch to new machines"
     return "Validate" if stage.kind == "validate" else "For the whole deployment"
 
@@ -252,14 +252,14 @@ def _does(stage: Stage) -> Iterator[str]:
 
 
 def work_words(field: str, does: str, value: Current) -> str:
-    """Return a piece of work in words, with the value that it leads to."""
+    """Describe a task with its target value."""
     if does and value is not None and field in FIELDS:
         return done_words(does, field, value)
     return does.replace("{value}", held_words(value)) if does else f"Set {field} to {held_words(value)}"
 
 
 def held_words(value: Current) -> str:
-    """Return a value, or that it is not known."""
+    """Describe a value, which may be unknown."""
     return "any value" if value is None else value_words(value)
 
 
@@ -292,7 +292,7 @@ def _set(change: StepChange, step: PathStep) -> str:
 
 
 def _beside(step: PathStep) -> Iterator[str]:
-    """Yield what other work sets anew: what it must come out at, and which facts no clause on the way asks about."""
+    """Describe the fields that a step resets: those that need a certain value, then the rest."""
     alike: dict[tuple[str, Value | _Absent], list[str]] = {}
     left: dict[str, None] = {}
     for one in step.changes:
@@ -310,7 +310,7 @@ def _beside(step: PathStep) -> Iterator[str]:
 
 
 def deadlines(path: Path) -> tuple[Deadline, ...]:
-    """Return the days by which steps must be done; not those that another one implies, or on which the whole path is over anyway."""
+    """Return the deadlines of steps, except those implied by another one or on which the final state expires anyway."""
     found: list[Deadline] = []
     furthest: dict[str, tuple[int, tuple[Requirement, ...]]] = {}
     for number, at in enumerate((path.start, *(step.after for step in path.steps[:-1]))) if path.stages else ():
@@ -319,7 +319,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
     past = -1
     end = path.end.last.day if path.end.last is not None else None
     for day, (number, then) in sorted(furthest.items()):
-        # What ends the level after the last step, too, is no reason to hurry to it.
+        # A date on which the final state also expires is no reason to hurry.
         if number > past and (end is None or day < end):
             past = number
             names = listed([clause_name(one) for one in then])

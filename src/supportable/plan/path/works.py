@@ -1,9 +1,8 @@
-"""A deployment and the values it is to have -> the pieces of work in between, and what is in the way of any deployment on the way.
+"""Splits a choice of values into tasks, and evaluates any intermediate deployment.
 
-In: a `SearchSpace`, and a choice of values for its slots. Out: `Works`: pieces of work with what each sets, groups of nodes that no clause
-tells apart, and `look`, which judges a deployment once. Clauses ask nodes for "every", "some", "the same" and "how many" only, so that a
-deployment is told from others by which kinds of nodes it has and by how many there are: sixteen nodes cost no more than three. What one
-would get wrong: a fact that the choice only looks at is as the choice hopes from the first step on.
+Clauses test nodes only with "every", "some", "same" and "count". A deployment is therefore determined by its kinds of nodes and their
+total number, and sixteen nodes cost no more to evaluate than three. A fact that the plan only checks is assumed to have the expected
+value from the first step.
 """
 
 from __future__ import annotations
@@ -24,17 +23,17 @@ from supportable.verdict.deciding import FactRef
 Choice = Mapping[FactRef, Value | _Absent]
 Effects = Mapping[FactRef, Current]
 NodeState = tuple[int, tuple[int, ...]]
-"""The number of a group of nodes, and how far each piece of work on nodes has come there."""
+"""The number of a node group, and the progress of each per-node task on it."""
 
 CHANGE, RUN = "changes.change", "changes.validated_by"
 
 
 class Unit(NamedTuple):
-    """One piece of work: a field of the whole deployment, or one that is changed node by node.
+    """One task: changing a deployment-wide field, or a field node by node.
 
-    `stations` are the values it can be brought to, each with what it sets: by node, or for `None`; the last one is the aim, the others
-    are detours. `nodes` need it; `passing`: nothing but a detour, and pointless once one of `overtaken_by` is done. The work of `after`
-    comes before it.
+    `stations` are the values that it can reach, each with its effects by node (`None`: deployment-wide). The last is the target; the
+    others are detours. `nodes` are those that need it. A `passing` task is only a detour, obsolete once one of `overtaken_by` is done.
+    The tasks in `after` must be done first.
     """
 
     number: int
@@ -58,14 +57,14 @@ class Unit(NamedTuple):
 
 
 class Records(NamedTuple):
-    """Kinds of changes that were made on the way: those that no validation run followed yet, and the others."""
+    """The kinds of change made so far: `open` ones are not yet validated, `run` ones are."""
 
     open: frozenset[str] = frozenset()
     run: frozenset[str] = frozenset()
 
 
 class Point(NamedTuple):
-    """A deployment on the way, while no node is out: how far the work on the whole has come, nodes by their state, what was recorded."""
+    """A state of the rollout with all nodes online: deployment-wide progress, node counts by state, and recorded changes."""
 
     whole: tuple[int, ...]
     nodes: tuple[tuple[NodeState, int], ...]
@@ -77,14 +76,14 @@ class Point(NamedTuple):
 
 
 class Seen(NamedTuple):
-    """What is in the way of a deployment: the numbers of requirements, and those of rules that it would break, so that it cannot be."""
+    """The numbers of a deployment's unmet requirements, and of the compatibility rules that it would break."""
 
     in_the_way: tuple[int, ...]
     broken: tuple[int, ...]
 
 
 class Works:
-    """The work between a deployment and a choice, and every deployment that its parts lead to."""
+    """The tasks between a deployment and a choice, and the intermediate deployments that they lead to."""
 
     def __init__(self, space: SearchSpace, choice: Choice) -> None:
         self.space = space
@@ -105,7 +104,7 @@ class Works:
         self.take(tuple(self._units()))
 
     def take(self, units: tuple[Unit, ...]) -> None:
-        """Go on with other pieces of work: the same ones with detours."""
+        """Replace the tasks, for example with a variant that has detours."""
         self.units = units
         self.whole = [one for one in units if not one.on_nodes]
         self.on_nodes = [one for one in units if one.on_nodes]
@@ -120,14 +119,14 @@ class Works:
     def _first(self, slot: FactRef) -> Current:
         return self.space.held_now(slot)
 
-    # The pieces of work.
+    # The tasks.
 
     def _changes(self, slot: FactRef) -> bool:
-        """Whether a slot that nobody knows is changed and not looked at: by own work, or because other work sets it anew."""
+        """Whether an unknown slot is changed, directly or by a reset, rather than checked."""
         return slot[0] not in LISTINGS and (self.space.is_brought(slot) or bool(self._resetters(slot)))
 
     def _resetters(self, slot: FactRef) -> list[FactRef]:
-        """Return the slots of the choice whose own work sets this one anew."""
+        """Return the slots of the choice whose change resets this one."""
         return [by for by in self.choice if by != slot and self._resets(by, slot) and self._own(by)]
 
     def _resets(self, by: FactRef, slot: FactRef) -> bool:
@@ -145,7 +144,7 @@ class Works:
         by_field: dict[tuple[str, object], list[FactRef]] = {}
         for slot, value in self.choice.items():
             if self._own(slot) and self._first(slot) != value:
-                # One run, or one change of an item beside the nodes, is one piece of work for all items that it brings to the same.
+                # Outside the nodes, one task covers all items that get the same value.
                 by_field.setdefault((slot[0], None if FIELDS[slot[0]].listing == "nodes" else value), []).append(slot)
         run = self.space.model.moves.get(RUN)
         numbers: dict[str, set[int]] = {}
@@ -175,17 +174,17 @@ class Works:
             )
 
     def unset(self) -> dict[FactRef, Value | _Absent]:
-        """Return what is known now, is set anew by the work, and was left open by the choice: it may come out as it was."""
+        """Return the known values that the work resets and the choice leaves open. They may be restored."""
         slots = [slot for unit in self.units for own in unit.stations[-1].values() for slot, value in own.items() if value is None]
         found = {slot: self.base_value(slot) for slot in slots if slot[0] in self.space.ground.fields}
         return {slot: value for slot, value in found.items() if value is not None}
 
     def base_value(self, slot: FactRef) -> Current:
-        """Return what a slot is at the start, with what is looked at."""
+        """Return a slot's initial value, including the values expected from checks."""
         return self.looks[slot] if slot in self.looks else self._first(slot)
 
     def reset_by(self, slot: FactRef) -> dict[FactRef, Current]:
-        """Return what the work of a slot sets anew beside it: as the choice says, or unknown."""
+        """Return the slots that changing a slot resets, with their chosen values or `None`."""
         move = self.space.model.moves.get(slot[0])
         resets = [] if move is None else self.space.slots_of(move.resets)
         return {one: self.choice.get(one) for one in resets if self._resets(slot, one) and one != slot and not self._own(one)}
@@ -194,10 +193,10 @@ class Works:
     def _asked(self) -> frozenset[str]:
         return frozenset(self.telling.fields) | {field for field, _ in self.choice}
 
-    # The groups of nodes, and what each deployment holds.
+    # Node groups, and the values of each deployment.
 
     def _groups(self) -> tuple[tuple[str, ...], ...]:
-        """Return the names of nodes, those together that no clause tells apart now or after any of the work."""
+        """Group the names of nodes that no clause distinguishes, now or after any task."""
         fields = [field for field in self._asked if field in FIELDS and FIELDS[field].listing == "nodes"]
         alike: dict[object, list[str]] = {}
         for item in self.base.listing("nodes").items:
@@ -216,11 +215,11 @@ class Works:
         return tuple(map(tuple, alike.values()))
 
     def effects(self, unit: Unit, station: int, name: str | None) -> Effects:
-        """Return what a piece of work sets, once it has come to a station (from 1)."""
+        """Return the values that a task sets at a station (counted from 1)."""
         return unit.stations[station - 1].get(name, {}) if station else {}
 
     def _in_order(self, whole: tuple[int, ...], own: tuple[int, ...], name: str | None) -> Iterable[Effects]:
-        """Yield what the work done sets, what is only passed through first, for it does not outlive what sets it anew."""
+        """Yield the effects of the completed tasks. Temporary ones come first, so that later resets override them."""
         done = [(unit, at, None) for unit, at in zip(self.whole, whole, strict=True) if at]
         done += [(unit, at, name) for unit, at in zip(self.on_nodes, own, strict=True) if at]  # type: ignore[misc]
         for unit, at, owner in sorted(done, key=lambda one: (not one[0].passing, one[0].number)):
@@ -235,7 +234,7 @@ class Works:
         return self._node[key]
 
     def look(self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records) -> Seen:
-        """Return what is in the way of a deployment that has nodes of these states, so many in all."""
+        """Evaluate a deployment with `number` nodes in these states."""
         key = (whole, present, number, records)
         found = self._seen.get(key)
         if found is None:
@@ -277,7 +276,7 @@ class Works:
                 yield from unit.stations[at - 1].values()
 
     def recorded(self, records: Records) -> list[tuple[str, dict[str, Value | _Absent]]]:
-        """Return the changes that the deployment records on the way, by the names they get, with what is known of each."""
+        """Return the items of `changes` that the rollout has recorded, with their names and values."""
         found: list[tuple[str, dict[str, Value | _Absent]]] = []
         for kind in sorted(records.open | records.run):
             if kind in records.run:
@@ -287,7 +286,7 @@ class Works:
         return found
 
     def deployment(self, whole: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records) -> Deployment:
-        """Return a deployment on the way as it would be read from evidence, for the reference evaluator."""
+        """Return an intermediate deployment in the form that the reference evaluator reads."""
         held: dict[FactRef, Current] = {}
         touching = tuple(max((own[at] for name, own in nodes.items() if name not in out), default=0) for at in range(len(self.on_nodes)))
         for effects in self._on_the_whole(whole, touching):
@@ -310,7 +309,7 @@ class Works:
 
 
 def changed_items(found: Iterable[tuple[str, Mapping[str, Value | _Absent]]]) -> tuple[Item, ...]:
-    """Return items with these values, which no source stands behind."""
+    """Return items with these values and no sources."""
     return tuple(
         Item(name, {field: Absent() if value is ABSENT else Known(value) for field, value in values.items()}, dict(values))
         for name, values in found

@@ -1,7 +1,6 @@
-"""The text of a deployment file -> where it says which field of which item, and what it says in all.
+"""Locates fields and items in the text of a deployment file, and extracts its meaning so that two texts can be compared.
 
-In: a text and its name. Out: the spots of fields, groups and lists, and the meaning of the text as a plain table, so that two texts can be
-compared. What one would get wrong: this does not check a deployment file (its reader does that); it only finds places in one that is right.
+This module does not validate the file; the deployment file reader does.
 """
 
 from __future__ import annotations
@@ -20,11 +19,11 @@ GROUPS = {name.rpartition(".")[0] for name in FIELDS} | {name.partition(".")[0] 
 _TOP = {name.partition(".")[0] for name in FIELDS} | {"deployment"} | set(LISTINGS)
 
 Meaning = dict[tuple[str, str | None], list[Value | _Absent]]
-"""What a file says of each field of each item, and of each listing: whether it is complete and the names of its items."""
+"""The values of each field and item in a file and, for each listing, its completeness and item names."""
 
 
 class Said(NamedTuple):
-    """Where a field is said: its key and value; `group` names the group that says `none` of all its fields."""
+    """The location of a field's key and value. `group` is set if the field is covered by a group that is `none`."""
 
     field: str
     key: Spot
@@ -34,7 +33,7 @@ class Said(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """One item of a list: its name, written or given by its number, and where it stands."""
+    """A list item: its explicit or generated name, and its location."""
 
     name: str
     spot: Spot
@@ -42,7 +41,7 @@ class Entry(NamedTuple):
 
 
 class List(NamedTuple):
-    """A list of items: the key and value that hold the items, the mapping they stand in, and whether the list is complete."""
+    """A list of items: its key and value, the enclosing mapping, and whether it is complete."""
 
     key: Spot
     value: Spot
@@ -52,7 +51,7 @@ class List(NamedTuple):
 
 
 class Written(NamedTuple):
-    """A deployment file as text and spots; `json` where every word has to be in double quotes."""
+    """A deployment file's text with its located values. `json`: every string needs double quotes."""
 
     text: str
     file: str
@@ -60,12 +59,12 @@ class Written(NamedTuple):
     json: bool
 
     def place(self, spot: Spot) -> Place:
-        """Return where a spot stands, for people."""
+        """Return the line and column of a span."""
         column = spot.start - line_start(self.text, spot.start) + 1
         return Place(self.file, 1 + len(BREAK.findall(self.text, 0, spot.start)), column)
 
     def refuse(self, message: str, spot: Spot | None, hint: str) -> NoReturn:
-        """Raise the error for something in this file."""
+        """Raise `DeploymentFileError` for a location in this file."""
         raise DeploymentFileError([Problem(message, self.place(spot) if spot is not None else Place(self.file), hint)])
 
     def list_of(self, listing: str) -> List | None:
@@ -97,7 +96,7 @@ class Written(NamedTuple):
             yield Entry(given or f"{listing.removesuffix('s')} {number}", one, bool(given))
 
     def entry(self, listing: str, item: str) -> Entry:
-        """Return the item of that name; two that are one machine are as wrong as none."""
+        """Return the item with this name. It is an error if there is none, or more than one."""
         found_list = self.list_of(listing)
         entries = found_list.entries if found_list else ()
         found = [one for one in entries if item_key(listing, one.name) == item_key(listing, item)]
@@ -117,12 +116,12 @@ class Written(NamedTuple):
         return found[0]
 
     def meaning(self) -> Meaning:
-        """Return what the file says."""
+        """Return the facts that the file states."""
         made: Meaning = {}
         for said in fields_of(self.root, ""):
             made.setdefault((said.field, None), []).append(value_of(said))
         for listing in LISTINGS:
-            # No plan changes the components, whose items may be bare names.
+            # Plans never change third-party components, whose items may be bare names.
             if listing == THIRD_PARTY or (found := self.list_of(listing)) is None:
                 continue
             made[listing, None] = [found.complete, *(one.name for one in found.entries)]
@@ -134,7 +133,7 @@ class Written(NamedTuple):
 
 
 def opened(text: str, file: str) -> Written:
-    """Return a text as a deployment file; raise `DeploymentFileError` where it cannot be one."""
+    """Parse a text as a deployment file, or raise `DeploymentFileError`."""
     tree, problems = read_marked(text, file)
     if problems:
         raise DeploymentFileError(problems)
@@ -147,7 +146,7 @@ def opened(text: str, file: str) -> Written:
 
 
 def full_name(prefix: str, key: str) -> str:
-    """Return the field, group or listing that a key below `prefix` means; the key itself where nobody calls one so."""
+    """Return the field, group or listing that a key below `prefix` refers to, or the joined key if it is unknown."""
     name = prefix + key
     if name in FIELDS or name in GROUPS or name in LISTINGS or key in ("deployment", "name"):
         return name
@@ -158,7 +157,7 @@ def full_name(prefix: str, key: str) -> str:
 
 
 def tables_of(table: Spot, prefix: str) -> Iterator[tuple[str, Spot]]:
-    """Yield the mapping and all groups below it, each with the beginning of the names of its fields."""
+    """Yield the mapping and all nested groups, each with the prefix of its field names."""
     yield prefix, table
     for key, value in table.pairs:
         name = full_name(prefix, key.text)
@@ -167,7 +166,7 @@ def tables_of(table: Spot, prefix: str) -> Iterator[tuple[str, Spot]]:
 
 
 def fields_of(table: Spot, prefix: str) -> Iterator[Said]:
-    """Yield every field that a mapping says, those of a group that is `none` one by one."""
+    """Yield every field that a mapping states, expanding groups that are `none`."""
     for key, value in table.pairs:
         name = full_name(prefix, key.text)
         if name in FIELDS:
@@ -182,7 +181,7 @@ def fields_of(table: Spot, prefix: str) -> Iterator[Said]:
 
 
 def value_of(said: Said) -> Value | _Absent:
-    """Return the value that is said, as the reader of deployment files reads it; the text of one that is none of the field's."""
+    """Return a value as the deployment file reader parses it, or its text if it is invalid."""
     try:
         return ABSENT if said.group else FIELDS[said.field].parse(said.value.text)
     except ValueError:

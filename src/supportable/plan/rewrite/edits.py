@@ -1,7 +1,6 @@
-"""Where in the text of a deployment file something is put in, taken out or replaced, in block and in flow style.
+"""Computes the text edits that insert, remove or replace values in a deployment file, in block and flow style.
 
-In: a file with its spots, and what is to be there. Out: edits of its text. What one would get wrong: a comment inside something that is
-taken out stays, and a comma goes before the comment of its line.
+Comments inside a removed part are kept, and a comma goes before the comment on its line.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ def replaced(written: Written, old: Spot, value: Value | _Absent) -> list[Edit]:
     if old.style in ("|", ">"):
         header = _HEADER.match(text, start)
         assert header is not None, "a block scalar begins with its indicator"
-        # A comment may stand behind the indicator; the blank lines below stay.
+        # A comment may follow the indicator. Blank lines below are kept.
         made += text[header.end() : line_end(text, start)].rstrip()
         end = start + len(text[start:end].rstrip())
     elif start == end and not text[:start].rstrip().endswith(":"):
@@ -37,7 +36,7 @@ def replaced(written: Written, old: Spot, value: Value | _Absent) -> list[Edit]:
 
 
 def put(written: Written, table: Spot, key: str, made: Made, after: tuple[Spot, Spot] | None = None, first: bool = False) -> list[Edit]:
-    """Return the edits that put a key with what it has into a mapping: first, behind one of its pairs, or last."""
+    """Return the edits that insert a key and value into a mapping: first, after a given pair, or last."""
     text, pairs = written.text, table.pairs
     quote = pairs[-1][0].style == '"' if pairs else written.json
     turn = newline(text, table.start)
@@ -68,7 +67,7 @@ def into_group(written: Written, said: Said, fields: Mapping[str, str]) -> list[
 
 
 def into_list(written: Written, found: List, item: Mapping[str, Made]) -> list[Edit]:
-    """Return the edits that put an item behind the others of a list, in the style of the last."""
+    """Return the edits that append an item to a list, in the style of the last one."""
     text, value, quote = written.text, found.value, found.key.style == '"'
     if value.kind == "scalar":
         return _instead_of_none(written, found.key, value, found.table, [item])
@@ -82,18 +81,18 @@ def into_list(written: Written, found: List, item: Mapping[str, Made]) -> list[E
 
 
 def taken_out(written: Written, found: List, number: int) -> list[Edit]:
-    """Return the edits that take an item out of a list; the comments in it stay, each on its line."""
+    """Return the edits that remove an item from a list, keeping its comments."""
     text, items, turn = written.text, found.value.below, newline(written.text, found.value.start)
     if not found.value.flow:
         start, end = line_start(text, _dash(text, found.value, number)), items[number].end
-        # A block that keeps its blank lines (`|+`) ends at the beginning of a line, everything else within one.
+        # A block scalar with `|+` ends at the start of a line; everything else ends within one.
         within = not BREAK.fullmatch(text[end - 1 : end])
         end = line_end(text, end) if within else end
         kept = [margin(text, found.value.start) + one for one in comments(text, start, end)]
         if not within:
             return [Edit(start, end, "".join(line + turn for line in kept))]
         if end == len(text):
-            # Without a last line end, the one before goes.
+            # If the file has no final line break, remove the preceding one.
             start -= 2 if text[:start].endswith("\r\n") else min(start, 1)
             return [Edit(start, end, "".join(turn + line for line in kept))]
         return [Edit(start, end + len(newline(text, end)), "".join(line + turn for line in kept))]
@@ -110,7 +109,7 @@ def taken_out(written: Written, found: List, number: int) -> list[Edit]:
 
 
 def emptied(written: Written, found: List) -> list[Edit]:
-    """Return the edits that say of a list without items that it has none; in flow style its brackets say so."""
+    """Return the edits that mark a list as empty. In flow style, the brackets already do."""
     if found.value.flow:
         return []
     colon = _COLON.match(written.text, found.key.end)
@@ -119,7 +118,7 @@ def emptied(written: Written, found: List) -> list[Edit]:
 
 
 def _instead_of_none(written: Written, key: Spot, value: Spot, table: Spot, made: Made) -> list[Edit]:
-    """Return the edits that put something in place of `none`: below its key, or in flow style where there is no below."""
+    """Return the edits that replace `none`: below its key if possible, otherwise in flow style."""
     text, quote = written.text, key.style == '"'
     colon = _COLON.match(text, key.end)
     if table.flow or colon is None or value.style in ("|", ">") or line_end(text, key.start) < value.end:
@@ -132,7 +131,7 @@ def _instead_of_none(written: Written, key: Spot, value: Spot, table: Spot, made
 
 
 def _into_flow(text: str, whole: Spot, parts: list[Spot], entry: str) -> list[Edit]:
-    """Return the edits that put an entry behind the others in brackets, on a line of its own where the last one has that."""
+    """Return the edits that append an entry inside brackets, on its own line if the last entry has one."""
     if not parts:
         start = whole.start + 1
         return [Edit(start, start, entry + (" " if text[start] == "#" else ""))]
@@ -150,7 +149,7 @@ def _into_flow(text: str, whole: Spot, parts: list[Spot], entry: str) -> list[Ed
 
 
 def _comma(text: str, part: Spot) -> int | None:
-    """Return where the comma behind a part stands, `None` where the next thing is the bracket."""
+    """Return the offset of the comma after a part, or `None` if the closing bracket follows."""
     passed = _BETWEEN.match(text, part.end)
     place = passed.end() if passed else part.end
     return place if text[place : place + 1] == "," else None
@@ -161,7 +160,7 @@ def _opens_its_line(text: str, place: int) -> bool:
 
 
 def _dash(text: str, items: Spot, number: int) -> int:
-    """Return where the dash of an item stands: in the column of the first one, on the item's line or above."""
+    """Return the offset of an item's dash: in the column of the first dash, on the item's line or above."""
     column = items.start - line_start(text, items.start)
     start = line_start(text, items.below[number].start)
     while start > items.start and not (_opens_its_line(text, start + column) and text[start + column : start + column + 1] == "-"):
@@ -170,7 +169,7 @@ def _dash(text: str, items: Spot, number: int) -> int:
 
 
 def _indent(written: Written) -> str:
-    """Return by how much the file indents its groups."""
+    """Return the file's indentation step."""
     for _, value in written.root.pairs:
         if (
             value.kind == "table"

@@ -1,7 +1,7 @@
-"""A text in YAML or JSON -> its values with the offsets between which they stand, so that the text can be edited in place.
+"""Parses YAML or JSON into values with their text offsets, so that the text can be edited in place.
 
-In: a text that `files/strict_yaml.read_marked` takes without problems. Out: spots, and where the comments are. What one would get wrong: a
-collection in block style ends with its last value, not where the parser says (there it has passed the comments and blank lines below).
+The text must be valid for `files/strict_yaml.read_marked`. A block collection ends with its last value here, whereas the parser's end
+mark is past the following comments and blank lines.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ from typing import NamedTuple
 import yaml
 
 BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
-"""What YAML 1.1 takes for the end of a line."""
+"""The line breaks of YAML 1.1."""
 _HALVES = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
-"""Halves of a character in JSON, which `files/strict_yaml` joins; here each only has to keep its length."""
+"""Surrogate escapes in JSON. `files/strict_yaml` joins them; here they only need to keep their length."""
 _HEADER = re.compile(r"[|>][0-9+-]*")
 
 
 class Spot(NamedTuple):
-    """One value and its offsets: `text` and `style` of a scalar (a quotation mark, `|`, `>`, or nothing), or what is below a collection."""
+    """A value and its offsets. A scalar has `text` and `style` (a quotation mark, `|`, `>` or empty); a collection has `below`."""
 
     kind: str
     start: int
@@ -37,12 +37,12 @@ class Spot(NamedTuple):
 
     @property
     def is_none(self) -> bool:
-        """Whether it says `none`, quoted or not."""
+        """Whether it is `none`, quoted or not."""
         return self.kind == "scalar" and self.text == "none"
 
 
 class Edit(NamedTuple):
-    """The text between two offsets becomes another."""
+    """A replacement of the text between two offsets."""
 
     start: int
     end: int
@@ -50,12 +50,12 @@ class Edit(NamedTuple):
 
 
 def spots(text: str) -> Spot:
-    """Return the value that the whole text is; an empty scalar for an empty text.
+    """Return the root value of a text, or an empty scalar for an empty text.
 
     >>> [(key.text, value.start, value.end) for key, value in spots("a: b # c\\nd: {e: f}").pairs]
     [('a', 3, 4), ('d', 12, 18)]
     """
-    # A parser passes over a byte order mark without counting it; tabs are as in `files/strict_yaml`, one character for another.
+    # The parser skips a byte order mark without counting it. Tabs are replaced one for one, as in `files/strict_yaml`.
     shift = text.startswith("\ufeff")
     data = text[shift:]
     if data.lstrip()[:1] in ("{", "["):
@@ -92,14 +92,14 @@ def _scalar(text: str, event: yaml.ScalarEvent, shift: int) -> Spot:
     style = event.style or ""
     if style in ("|", ">"):
         header = _HEADER.match(text, start)
-        # Without `+` the blank lines below a block are no part of it.
+        # Without `+`, trailing blank lines are not part of the block.
         if header is None or "+" not in header.group():
             end = start + len(text[start:end].rstrip())
     return Spot(kind="scalar", start=start, end=end, text=event.value, style=style)
 
 
 def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
-    """Return the comments between two offsets, in their order, without what is around them.
+    """Return the comments between two offsets, in order and stripped.
 
     >>> comments("# a\\nb: 'c # d' # e\\nf: |  # g\\n  # h\\n")
     ['# a', '# e', '# g']
@@ -137,13 +137,13 @@ def line_start(text: str, place: int) -> int:
 
 
 def line_end(text: str, place: int) -> int:
-    """Return where the line of an offset ends, before its line end."""
+    """Return the offset at which a line ends, before its line break."""
     found = BREAK.search(text, place)
     return found.start() if found else len(text)
 
 
 def margin(text: str, place: int) -> str:
-    """Return the blanks that put something right below an offset; tabs stay tabs.
+    """Return the white space that aligns text with an offset. Tabs stay tabs.
 
     >>> margin("  - a: b", 4)
     '    '
@@ -152,14 +152,14 @@ def margin(text: str, place: int) -> str:
 
 
 def newline(text: str, place: int) -> str:
-    """Return the line end of an offset's line; of the line above where it has none, a line feed where that has none either."""
+    """Return the line break of an offset's line, else that of the line above, else a line feed."""
     found = BREAK.search(text, place)
     above = list(BREAK.finditer(text, 0, place)) if found is None else []
     return found.group() if found else above[-1].group() if above else "\n"
 
 
 def below(text: str, place: int, lines: list[str]) -> Edit:
-    """Return the edit that puts lines below the line of an offset, and leaves a last line without line end as it is."""
+    """Return the edit that inserts lines below an offset's line, without adding a missing final line break."""
     end, turn = line_end(text, place), newline(text, place)
     if place and BREAK.fullmatch(text[place - 1]):
         return Edit(place, place, "".join(line + turn for line in lines))
@@ -170,7 +170,7 @@ def below(text: str, place: int, lines: list[str]) -> Edit:
 
 
 def edited(text: str, edits: list[Edit]) -> str:
-    """Return the text after edits that do not overlap; of two at one place, the first comes first."""
+    """Apply edits that do not overlap. Edits at the same offset keep their order."""
     parts, place = [], 0
     for one in sorted(edits, key=lambda edit: (edit.start, edit.end)):
         parts += [text[place : one.start], one.text]

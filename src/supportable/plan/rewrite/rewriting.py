@@ -1,8 +1,7 @@
-"""A deployment file and changes -> the file with these changes, in which every byte that need not change is as it was.
+"""Applies changes to the text of a deployment file, preserving every other byte.
 
-In: the text of a deployment file, changes of fields and items. Out: the new text, and the difference. The text is edited in place, because
-ruamel.yaml 0.19 gave back only 4 of 14 odd files unchanged (it lost line ends, a byte order mark, markers, and the blanks of flow style).
-What one would get wrong: without its name an item is called by its number, so items behind a removed one are given theirs.
+The text is edited in place because ruamel.yaml 0.19 round-tripped only 4 of 14 unusual files: it lost line endings, a byte order mark,
+markers, and spaces in flow style. An unnamed item is identified by its position, so items after a removed one get explicit names.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ from supportable.plan.rewrite.values import Made, literal, writable
 
 
 class Act(Enum):
-    """What becomes of an item of a listing as a whole."""
+    """Whether a list item is added or removed."""
 
     ADDED = "added"
     REMOVED = "removed"
@@ -33,9 +32,9 @@ ADDED, REMOVED = Act.ADDED, Act.REMOVED
 
 
 class Change(NamedTuple):
-    """One change: a field (of an item) and its new value, or a listing, an item and what becomes of it.
+    """A new value for a field (of an item), or the addition or removal of a list item.
 
-    An item that is added has its fields by further changes.
+    The fields of an added item are set by further changes.
     """
 
     field: str
@@ -57,7 +56,7 @@ def rewritten(text: str, file: str, changes: Sequence[Change]) -> str:
     _refuse_unfit(changes)
     wanted = {_key(one.field, one.item): one.value for one in changes if not isinstance(one.value, Act)}
     made = written
-    # Items are added first and removed last: a list that is never empty on the way keeps its style.
+    # Add first and remove last: a list that never becomes empty keeps its style.
     for kind in (ADDED, None, REMOVED):
         for one in changes:
             if kind is (one.value if isinstance(one.value, Act) else None):
@@ -69,7 +68,7 @@ def rewritten(text: str, file: str, changes: Sequence[Change]) -> str:
 
 
 def difference(old: str, new: str, file: str, colour: bool = False) -> str:
-    """Return what differs between two texts of a file as a unified diff, empty where nothing does.
+    """Return a unified diff of two versions of a file, empty if they are equal.
 
     >>> print(difference("a\\n", "a\\nb", "d.yaml"))
     --- d.yaml
@@ -80,7 +79,7 @@ def difference(old: str, new: str, file: str, colour: bool = False) -> str:
     \\ No newline at end of file
     <BLANKLINE>
     """
-    # Imported here because only a difference needs it, and the command must start fast.
+    # Imported here to keep start-up fast.
     from difflib import unified_diff
 
     codes = {"---": "1", "+++": "1", "@@ ": "36"}
@@ -95,7 +94,7 @@ def difference(old: str, new: str, file: str, colour: bool = False) -> str:
 
 
 def _lines(text: str) -> list[str]:
-    # `str.splitlines` also splits at what stands inside a line for everybody else.
+    # `str.splitlines` also splits at characters that diff tools treat as part of a line.
     return [line + "\n" for line in text.split("\n")[:-1]] + ([last] if (last := text.rpartition("\n")[2]) else [])
 
 
@@ -111,7 +110,7 @@ def _key(field: str, item: str | None) -> tuple[str, str | None]:
 
 
 def _refuse_unfit(changes: Sequence[Change]) -> None:
-    """Raise `UsageError` for changes that no deployment file could say, or that contradict each other."""
+    """Raise `UsageError` for changes that a deployment file cannot express, or that contradict each other."""
     seen: dict[tuple[str, str | None], Change] = {}
     gone = {_key(one.field, one.item) for one in changes if one.value is REMOVED}
     for one in changes:
@@ -148,7 +147,7 @@ def _refuse_field(change: Change, value: Value | _Absent, shown: str) -> None:
 
 
 def _same(one: object, other: object) -> bool:
-    # 1 is not `true`, though Python has it so.
+    # Python treats 1 and `True` as equal.
     return type(one) is type(other) and one == other
 
 
@@ -184,7 +183,7 @@ def _setting(written: Written, change: Change, value: Value | _Absent, wanted: _
 
 
 def _group_of(written: Written, said: Said, change: Change, wanted: _Wanted) -> Mapping[str, str]:
-    """Return every field of a group that was `none` as a whole, with the values that are wanted."""
+    """Return every field of a group that was `none`, with the requested values."""
     made = {}
     for field in FIELDS:
         if field.startswith(said.group + "."):
@@ -200,7 +199,7 @@ def _group_of(written: Written, said: Said, change: Change, wanted: _Wanted) -> 
 
 
 def _inserting(written: Written, home: Spot, prefix: str, field: str, value: Value | _Absent) -> list[Edit]:
-    """Return the edits that put in a field of which the file says nothing: into its group, beside its like, or as a new group."""
+    """Return the edits that insert a new field: into its group, next to similar keys, or as a new group."""
     within, table = max((one for one in tables_of(home, prefix) if field.startswith(one[0])), key=lambda one: len(one[0]))
     rest = field.removeprefix(within)
     text = literal(value, json=written.json)
@@ -219,7 +218,7 @@ def _adding(written: Written, listing: str, item: str) -> list[Edit]:
     found = written.list_of(listing)
     name = literal(item, plain=not written.json, json=written.json)
     if found is None:
-        # A list that is written is complete, and nobody has said that this is the only item.
+        # A plain list counts as complete, but there may be other items.
         return put(written, written.root, listing, {"partial": literal(True), "items": [{"name": name}]})
     for entry in found.entries:
         if item_key(listing, entry.name) == item_key(listing, item):
@@ -244,7 +243,7 @@ def _removing(written: Written, listing: str, item: str) -> list[Edit]:
 
 
 def _expected(old: Meaning, changes: Sequence[Change]) -> Meaning:
-    """Return what a file has to say after the changes."""
+    """Return the meaning that the file must have after the changes."""
     made = dict(old)
     for one in changes:
         if not isinstance(one.value, Act):

@@ -1,7 +1,7 @@
-"""A deployment file in people's words and changes -> the same file with what the changes are about in identifiers.
+"""Expands free text in a deployment file into fields, so that one of them can be changed.
 
-In: a text such as `os: RHEL 9.4`, which one key says and several fields have. Out: `os: {release: rhel-9, minor_release: 4}`. What one
-would get wrong: words that no change is about stay as they were typed, and what the work sets anew is not written out again.
+For example, `os: RHEL 9.4` becomes `os: {release: rhel-9, minor_release: 4}`. Text that no change affects is kept, and fields that the
+work resets are omitted.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ from supportable.plan.rewrite.values import in_flow, literal
 from supportable.verdict.deciding import FactRef
 
 Typed = tuple[str | None, int | None, str]
-"""The item that words are about, their line, and the words."""
+"""The item, line and text of a free-text value."""
 
 
 def spelled_out(text: str, file: str, changes: Sequence[Change], gone: Collection[FactRef] = ()) -> str:
-    """Return the file with the words that changes are about spelled out; `gone` are facts that the work sets anew.
+    """Return the file with the affected free text expanded. `gone` are the facts that the work resets.
 
     >>> print(spelled_out("cluster: {service: pcs}", "d.yaml", [Change("cluster.service", None, "mscs")]))
     cluster: {service: pacemaker}
@@ -49,7 +49,7 @@ def spelled_out(text: str, file: str, changes: Sequence[Change], gone: Collectio
 
 
 def forgotten(text: str, file: str, gone: Collection[FactRef]) -> str:
-    """Return the file with `null`, which says nothing, for the facts that are over.
+    """Return the file with `null` (unknown) for the facts that are outdated.
 
     >>> print(forgotten("workload: {service_pack: 3}", "d.yaml", [("workload.service_pack", None)]))
     workload: {service_pack: null}
@@ -60,7 +60,7 @@ def forgotten(text: str, file: str, gone: Collection[FactRef]) -> str:
 
 
 def _about(change: Change, name: str, item: str | None, fields: Mapping[str, object]) -> bool:
-    """Whether a change is about what words say, or about a field of the group in whose place they stand."""
+    """Whether a change affects a field that a free text states, or a field of the group that it replaces."""
     same = change.item is None or (item is not None and item_key("nodes", change.item) == item_key("nodes", item))
     return same and (change.field in fields or (name in GROUPS and change.field.startswith(f"{name}.")))
 
@@ -72,7 +72,7 @@ def _spelled(name: str, fields: Mapping[str, Value | _Absent], json: bool) -> st
 
 
 def _scalars(written: Written) -> Iterator[tuple[str, str | None, Spot]]:
-    """Yield the values that keys have which stand for fields or groups, with the item that they are about."""
+    """Yield the scalar values of fields and groups, with their items."""
     yield from _below(written.root, "", None)
     found = written.list_of("nodes")
     for entry in found.entries if found is not None else ():

@@ -1,4 +1,4 @@
-"""Writes changes of topics into the `uses` of a deployment file: a topic that is given up leaves the list, a value is replaced."""
+"""Applies topic changes to the `uses` of a deployment file: removes a topic that is no longer used, or replaces its value."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def with_topic(text: str, file: str, topic: str, value: Value | _Absent) -> str:
 
 
 def _next_edits(written: Written, topic: str, value: Value | _Absent) -> list[Edit]:
-    """Return the edits for the first place that still says something else of the topic."""
+    """Return the edits for the first location that still has another value for the topic."""
     for key, uses in written.root.pairs:
         if key.text == topic:
             return _replaced(written, uses, value)

@@ -1,7 +1,6 @@
-"""Values of fields -> the text that stands for them in a deployment file, in the style of what is around it.
+"""Formats field values for a deployment file, matching the surrounding style.
 
-In: a value, and the style of the scalar it replaces. Out: its text, and structures of such texts in block or flow style. What one would get
-wrong: in JSON a word needs quotes, and a control character or line end needs an escape in every style.
+JSON needs quotes around strings. Control characters and line breaks need escapes in every style.
 """
 
 from __future__ import annotations
@@ -14,25 +13,25 @@ from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS
 
 Made = Union[str, "Mapping[str, Made]", "Sequence[Made]"]
-"""Something to be put into a file: scalars are texts that are ready to be written."""
+"""A structure to insert into a file. Its scalars are already formatted."""
 
 _WORD = re.compile(r"[a-z][a-z0-9-]*")
 _PLAIN = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._/()+-]|[ ](?=[A-Za-z0-9(]))*")
-"""Texts that stand without quotes in every style; those that stand so but are not here get quotes, which is never wrong."""
+"""Strings that need no quotes in any style. Anything else is quoted, which is always safe."""
 _WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?|true|false")
 _ESCAPED = re.compile('[\x00-\x1f"\\\\\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]')
 
 
 def literal(value: Value | _Absent, style: str = "", plain: bool = False, json: bool = False) -> str:
-    """Return the text of a value; `style` and `plain` say how the value was written that it replaces, if it replaces one.
+    """Format a value. `style` and `plain` describe how the value that it replaces was written, if any.
 
     >>> [literal("2007"), literal("2007", plain=True), literal("it's", "'"), literal(True, json=True), literal(ABSENT, json=True)]
     ['"2007"', '2007', "'it''s'", 'true', '"none"']
     """
     if value is ABSENT:
         return '"none"' if json else "none"
-    # JSON and YAML 1.1 write truth values in small letters.
+    # JSON and YAML 1.1 write booleans in lower case.
     text = str(value).lower() if isinstance(value, bool) else str(value)
     if style == '"' or (json and (isinstance(value, str) and not (plain and _NUMBER.fullmatch(text)))):
         return quoted(text)
@@ -50,7 +49,7 @@ def quoted(text: str) -> str:
 
 
 def writable(field: str, value: Value | _Absent) -> bool:
-    """Return whether a deployment file can say that a field has this value.
+    """Return whether a deployment file can express this value for a field.
 
     >>> [writable("workload.service_pack", 2), writable("workload.service_pack", ABSENT), writable("cluster.service", "none")]
     [True, False, False]
@@ -60,7 +59,7 @@ def writable(field: str, value: Value | _Absent) -> bool:
         return kind.none_is is None
     try:
         text = str(value).lower() if isinstance(value, bool) else str(value)
-        # A lone surrogate is no text that a file could hold.
+        # A lone surrogate cannot be written to a file.
         text.encode()
         read = kind.parse(text)
     except ValueError:
@@ -69,7 +68,7 @@ def writable(field: str, value: Value | _Absent) -> bool:
 
 
 def in_flow(made: Made, quote: bool) -> str:
-    """Return something in flow style.
+    """Format a structure in flow style.
 
     >>> in_flow({"partial": "true", "items": [{"name": "a"}]}, False)
     '{partial: true, items: [{name: a}]}'
@@ -82,7 +81,7 @@ def in_flow(made: Made, quote: bool) -> str:
 
 
 def in_block(key: str, made: Made, quote: bool, indent: str = "  ") -> list[str]:
-    """Return the lines of a key and what it has, in block style.
+    """Format a key and its value as lines in block style.
 
     >>> in_block("nodes", [{"name": "a", "os": {"release": "rhel-9"}}], False)
     ['nodes:', '  - name: a', '    os:', '      release: rhel-9']
@@ -96,11 +95,11 @@ def in_block(key: str, made: Made, quote: bool, indent: str = "  ") -> list[str]
 
 
 def block_item(item: Mapping[str, Made], quote: bool, dash: str, indent: str) -> list[str]:
-    """Return the lines of one item of a list in block style; `dash` is the dash with the blanks after it."""
+    """Format one list item in block style. `dash` includes the spaces after it."""
     lines = [line for name, one in item.items() for line in in_block(name, one, quote, indent)]
     return [(" " * len(dash) if number else dash) + line for number, line in enumerate(lines)]
 
 
 def key_text(key: str, quote: bool) -> str:
-    """Return a key as it is written; a name of a field needs no quotes but in JSON."""
+    """Format a key. Field names need quotes only in JSON."""
     return f'"{key}"' if quote else key
