@@ -67,7 +67,7 @@ def write_pack(folder: Path, number: int, clauses: int) -> Path:
     (folder / name / "clauses").mkdir(parents=True)
     (folder / name / "pack.yaml").write_text(HEAD.format(name=name, number=number))
     text = f"document: {name}\napplies: {{workload.product: other}}\nclauses:\n"
-    text += "".join(CLAUSE.format(name=name, number=one, less=one - 1) for one in range(1, clauses + 1))
+    text += "".join(CLAUSE.format(name=name, number=number, less=number - 1) for number in range(1, clauses + 1))
     (folder / name / "clauses" / "all.yaml").write_text(text)
     return folder / name
 

@@ -68,9 +68,9 @@ def case(seed: int, nodes: int, clauses: int = 6, work: tuple[int, int] = (2, 2)
     found: list[Condition] = []
     for _ in range(40 * clauses):
         made = _condition(random, whole, own)
-        if len(found) < clauses and all(evaluate(made, one, {}).truth is Truth.TRUE for one in (start, end)):
+        if len(found) < clauses and all(evaluate(made, state, {}).truth is Truth.TRUE for state in (start, end)):
             found.append(made)
-    pack = Pack("made-up", "nobody", "", "1", TIERS, (DOCUMENT,), tuple(_clause(number, one) for number, one in enumerate(found)))
+    pack = Pack("made-up", "nobody", "", "1", TIERS, (DOCUMENT,), tuple(_clause(number, part) for number, part in enumerate(found)))
     return SearchSpace(Requirements([compile_pack(pack)], Level.FULL), start, model()), choice
 
 
@@ -91,7 +91,7 @@ def _condition(random: Random, whole: list[str], own: list[str]) -> Condition:
         return Order(field, random.choice(("at_least", "at_most", "above", "below")), random.choice((WHOLE | NODES)[field]))
 
     def nodes() -> Condition:
-        return random.choice((lambda one: Every("nodes", one, Truth.TRUE), lambda one: Some("nodes", one)))(order(random.choice(own)))
+        return random.choice((lambda part: Every("nodes", part, Truth.TRUE), lambda part: Some("nodes", part)))(order(random.choice(own)))
 
     kind = random.randrange(8)
     if kind == 0:
@@ -155,7 +155,7 @@ class _Plain:
         self._below: dict[State, int | None] = {}
 
     def is_goal(self, state: State) -> bool:
-        return state[2] is None and all(all(one) for one in (state[0], *state[1]))
+        return state[2] is None and all(all(progress) for progress in (state[0], *state[1]))
 
     def below(self, state: State) -> int | None:
         """Whether a state is below the level; `None` where it breaks a rule."""
@@ -165,7 +165,7 @@ class _Plain:
             out = self.names[len(state[1]) :]
             made = self.works.deployment(state[0], nodes, out, Records())
             found = self.works.space.in_the_way(made.values, listings_of(made))
-            self._below[state] = None if any(one in self.works.rules for one in found) else int(bool(found))
+            self._below[state] = None if any(number in self.works.rules for number in found) else int(bool(found))
         return self._below[state]
 
     def onward(self, state: State) -> Iterator[tuple[State, int]]:

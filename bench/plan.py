@@ -92,12 +92,12 @@ def row(what: str, ground: Requirements, model: Model, deployments: Sequence[Dep
                 answers.append(WAYS[way](SearchSpace(ground, deployment, model)))
                 times[way][number].append((process_time() - begun) * 1e3)
             if not repeat:
-                equal &= len({one.cost for one in answers}) == 1 and all(one.proven for one in answers)
+                equal &= len({answer.cost for answer in answers}) == 1 and all(answer.proven for answer in answers)
                 none += answers[0].choice is None
-                equal &= all(reached(ground, model, deployment, one) for one in answers if one.choice is not None)
-    own, alone = ([median(one) for one in of_way] for of_way in times)
-    ratio = median(two / one for one, two in zip(own, alone, strict=True))
-    figures = " | ".join(f"{one:.1f}" for spread in (own, alone) for one in (median(spread), at(spread, 0.9), max(spread)))
+                equal &= all(reached(ground, model, deployment, answer) for answer in answers if answer.choice is not None)
+    own, alone = ([median(samples) for samples in of_way] for of_way in times)
+    ratio = median(two / first for first, two in zip(own, alone, strict=True))
+    figures = " | ".join(f"{figure:.1f}" for spread in (own, alone) for figure in (median(spread), at(spread, 0.9), max(spread)))
     print(f"| {what} | {len(deployments)} | {none} | {figures} | {ratio:.1f} | {'yes' if equal else 'NO'} |", flush=True)
 
 
@@ -111,7 +111,7 @@ def reached(ground: Requirements, model: Model, deployment: Deployment, found: F
     planner = Planner(SearchSpace(ground, deployment, model))
     assert found.choice is not None
     after = planner.space.deployment_with(found.choice, planner.unset_by(found.choice))
-    return all(one.worst is ground.level for one in judge(after, ground.packs) if one.applies)
+    return all(verdict.worst is ground.level for verdict in judge(after, ground.packs) if verdict.applies)
 
 
 if __name__ == "__main__":

@@ -77,9 +77,9 @@ def surely(condition: Condition, pack: Pack, wanted: bool, inside: bool = False)
             listed, out = (peers.merged(matrix, [row for row in matrix.rows if row.listed is kind]) for kind in (True, False))
             return surely(All((AnyOf((listed, Always(matrix.unlisted))), Not(out))), pack, wanted, inside)
         case Every(listing, part) | Some(listing, part):
-            each = surely(part, pack, wanted, inside=True)
+            per_item = surely(part, pack, wanted, inside=True)
             of_all = isinstance(condition, Every) is wanted
-            found = f"({listing}_whole and all({listing}, {each}))" if of_all else f"some({listing}, {each})"
+            found = f"({listing}_whole and all({listing}, {per_item}))" if of_all else f"some({listing}, {per_item})"
             if isinstance(condition, Some) or condition.if_empty is TRUE:
                 return found
             return f"({listing}_whole and len({listing}) == 0 ? {surely(Always(condition.if_empty), pack, wanted)} : {found})"
@@ -123,7 +123,9 @@ def peer(pack: Pack) -> single.Row:
         if isinstance(test, Order) and FIELDS[test.field].kind != "name":
             insort(BOUNDS.setdefault(test.field, []), FIELDS[test.field].order_key(test.bound))
     implied = [AnyOf((Not(clause.applies), clause.requires)) for clause in pack.clauses]
-    expression = zen.compile_expression(f"[{', '.join(surely(each, pack, wanted) for each in implied for wanted in (True, False))}]")
+    expression = zen.compile_expression(
+        f"[{', '.join(surely(implication, pack, wanted) for implication in implied for wanted in (True, False))}]"
+    )
     read = {field for clause in pack.clauses for field in fields_read(clause, pack.matrices)}
     return single.Row(single.ZEN, lambda deployment: facts_of(deployment, read), expression.evaluate, peers.pairs)
 

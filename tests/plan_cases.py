@@ -98,7 +98,7 @@ def _spoilt(random: Random, good: Planner) -> Deployment | None:
             unknown.add(slot)
         else:
             facts[slot] = made.value if isinstance(made, Known) else ABSENT
-        spoilt = changed(good.space.deployment, {one: value for one, value in facts.items() if one not in unknown}, unknown)
+        spoilt = changed(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
         if number >= random.randint(1, 4) and Planner(SearchSpace(ground, spoilt, model)).in_the_way_of({}):
             return spoilt
     return None

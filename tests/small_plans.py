@@ -91,7 +91,7 @@ class _Draw(Random):
             clause(number, self.choice(kinds), self.condition(None, 2), self.condition(None, 2), self.choice(["middle", "worst", "worst"]))
             for number in range(self.randint(1, 4))
         )
-        return Pack(name, issuer, "sample", "1", TIERS, (), clauses, tuple(self.matrix(*one) for one in TABLES.items()))
+        return Pack(name, issuer, "sample", "1", TIERS, (), clauses, tuple(self.matrix(*table) for table in TABLES.items()))
 
     def matrix(self, name: str, columns: tuple[str, ...]) -> Matrix:
         cell = lambda column: None if self.random() < 0.3 else self.atom(column)  # noqa: E731

@@ -18,7 +18,7 @@ DAY = "2026-11-26"
 
 @pytest.fixture(scope="module")
 def packs():
-    return [one for one in shipped_packs() if one.id == "suse-sle-lifecycle"]
+    return [pack for pack in shipped_packs() if pack.id == "suse-sle-lifecycle"]
 
 
 def test_what_ends_without_a_successor_is_a_dead_end_and_its_witness_shows_it(packs):
@@ -31,8 +31,8 @@ def test_what_ends_without_a_successor_is_a_dead_end_and_its_witness_shows_it(pa
         until = flaw.message.partition(" until ")[2].partition(",")[0]
         after = f"{until[:4]}-12-31"
         levels = [judge(witness, prepare(packs, (), day, DAY))[0] for day in (DAY, until, after)]
-        assert [one.worst == max(tier.level for tier in packs[0].tiers) for one in levels] == [True, True, False]
-        assert set(flaw.clauses) <= {one.clause.id for one in levels[2].failed}
+        assert [level.worst == max(tier.level for tier in packs[0].tiers) for level in levels] == [True, True, False]
+        assert set(flaw.clauses) <= {finding.clause.id for finding in levels[2].failed}
 
 
 def test_where_nothing_can_be_changed_every_end_is_a_dead_end(packs):

@@ -53,7 +53,7 @@ def everything(extra: dict[str, tuple] | None = None):
     """Every deployment over the few fields, with up to three nodes of which the second and third are alike."""
     fields = {**VALUES, **(extra or {})}
     virtual = (True, False, ABSENT)
-    nodes = [(), *((one,) for one in virtual), *product(virtual, virtual)]
+    nodes = [(), *((value,) for value in virtual), *product(virtual, virtual)]
     for values in product(*fields.values()):
         whole = [((name, None), value) for name, value in zip(fields, values, strict=True)]
         for own in nodes:
@@ -67,7 +67,7 @@ EVERY = list(everything())
 
 def truth(condition, deployment, matrices=()):
     """The truth by the reference evaluator."""
-    return evaluate(condition, deployment, {one.id: one for one in matrices}).truth
+    return evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices}).truth
 
 
 def clause(name: str, applies, requires, caps: str, document: str = "D1", **more) -> Clause:
@@ -83,15 +83,15 @@ def pack(*clauses: Clause, matrices=()) -> Pack:
 
 @FEW
 @given(CONDITIONS, CONDITIONS)
-def test_a_witness_is_found_exactly_if_there_is_one(one, other):
+def test_a_witness_is_found_exactly_if_there_is_one(first, other):
     """A search finds a deployment for two conditions if and only if one of all deployments meets both; what it finds meets both."""
-    found = find([one, other], ())
-    there_is = any(truth(one, each) is TRUE and truth(other, each) is TRUE for each in EVERY)
+    found = find([first, other], ())
+    there_is = any(truth(first, deployment) is TRUE and truth(other, deployment) is TRUE for deployment in EVERY)
 
     assert found.whole and (found.witness is not None) == there_is
     if found.witness is not None:
         made = deployment_from(found.witness)
-        assert truth(one, made) is TRUE and truth(other, made) is TRUE
+        assert truth(first, made) is TRUE and truth(other, made) is TRUE
 
 
 def test_a_search_that_came_to_its_bound_says_nothing():
@@ -109,9 +109,9 @@ def test_a_search_that_came_to_its_bound_says_nothing():
 def test_a_clause_is_dead_or_always_alike_exactly_if_no_deployment_shows_otherwise(applies, requires):
     """ "dead", "never holds" and "never fails" are said exactly where no deployment applies, holds or fails."""
     kinds = {flaw.kind for flaw in clause_flaws(pack(clause("d1.a", applies, requires, "worst"))).flaws}
-    pairs = [(truth(applies, one), truth(requires, one)) for one in EVERY]
+    pairs = [(truth(applies, deployment), truth(requires, deployment)) for deployment in EVERY]
 
-    assert ("dead clause" in kinds) == all(one is not TRUE for one, _ in pairs)
+    assert ("dead clause" in kinds) == all(outcome is not TRUE for outcome, _ in pairs)
     if "dead clause" not in kinds:
         assert ("never holds" in kinds) == ((TRUE, TRUE) not in pairs)
         assert ("never fails" in kinds) == ((TRUE, FALSE) not in pairs)
@@ -119,19 +119,19 @@ def test_a_clause_is_dead_or_always_alike_exactly_if_no_deployment_shows_otherwi
 
 @FEW
 @given(CONDITIONS, CONDITIONS, CONDITIONS)
-def test_documents_contradict_exactly_if_each_can_hold_and_never_both(applies, one, other):
+def test_documents_contradict_exactly_if_each_can_hold_and_never_both(applies, first, other):
     """Two requirements for the same deployments contradict if and only if each holds for some and both for none; the witness shows one."""
-    made = pack(clause("d1.a", applies, one, "worst"), clause("d2.b", applies, other, "worst", "D2"))
+    made = pack(clause("d1.a", applies, first, "worst"), clause("d2.b", applies, other, "worst", "D2"))
     found = [flaw for flaw in disagreements([made]).flaws if flaw.kind == "documents contradict"]
-    pairs = {(truth(one, each), truth(other, each)) for each in EVERY if truth(applies, each) is TRUE}
+    pairs = {(truth(first, deployment), truth(other, deployment)) for deployment in EVERY if truth(applies, deployment) is TRUE}
     each_can = any(a is TRUE for a, _ in pairs) and any(b is TRUE for _, b in pairs)
-    read = [set(fields_read(clause_of(part), ())) for part in (one, other)]
+    read = [set(fields_read(clause_of(part), ())) for part in (first, other)]
 
     # Requirements that read nothing in common are not compared: each is met by its own facts.
-    assert bool(found) == (each_can and (TRUE, TRUE) not in pairs and one != other and not read[0].isdisjoint(read[1]))
+    assert bool(found) == (each_can and (TRUE, TRUE) not in pairs and first != other and not read[0].isdisjoint(read[1]))
     for flaw in found:
         assert flaw.severity == "error"
-        assert truth(applies, deployment_from(flaw.facts)) is TRUE and truth(one, deployment_from(flaw.facts)) is TRUE
+        assert truth(applies, deployment_from(flaw.facts)) is TRUE and truth(first, deployment_from(flaw.facts)) is TRUE
 
 
 def test_two_documents_that_contradict_are_found_and_precedence_settles_it():
@@ -146,13 +146,13 @@ def test_two_documents_that_contradict_are_found_and_precedence_settles_it():
 
 def test_the_same_demand_with_two_levels_is_a_disagreement():
     """Two documents that ask the same and leave different levels disagree: an error for the same deployments, else a note."""
-    one = clause("d1.a", Present(MODE), Is(BACK, (True,)), "worst")
+    first = clause("d1.a", Present(MODE), Is(BACK, (True,)), "worst")
     same = clause("d2.b", Present(MODE), Is(BACK, (True,)), "middle", "D2")
     wider = same._replace(applies=Always(TRUE))
 
-    assert [(flaw.kind, flaw.severity) for flaw in disagreements([pack(one, same)]).flaws] == [("documents disagree", "error")]
-    assert [(flaw.kind, flaw.severity) for flaw in disagreements([pack(one, wider)]).flaws] == [("documents disagree", "note")]
-    assert disagreements([pack(one, same._replace(caps="worst"))]).flaws == ()
+    assert [(flaw.kind, flaw.severity) for flaw in disagreements([pack(first, same)]).flaws] == [("documents disagree", "error")]
+    assert [(flaw.kind, flaw.severity) for flaw in disagreements([pack(first, wider)]).flaws] == [("documents disagree", "note")]
+    assert disagreements([pack(first, same._replace(caps="worst"))]).flaws == ()
 
 
 def test_a_precedence_that_can_never_matter_is_told():
@@ -191,7 +191,7 @@ ROWS = st.lists(st.tuples(st.one_of(st.none(), CELLS[PACK]), st.one_of(st.none()
 @given(ROWS)
 def test_rows_of_a_table_are_judged_as_looking_at_every_combination_says(written):
     """A row repeats others exactly if each of its combinations is in one; a row contradicts exactly if another rules out all of it."""
-    rows = tuple(Row(str(number), (one, two), listed) for number, (one, two, listed) in enumerate(written))
+    rows = tuple(Row(str(number), (left, two), listed) for number, (left, two, listed) in enumerate(written))
     found = table_flaws(Matrix("m", (PACK, BACK), rows, FALSE))
     every = list(product((*VALUES[PACK], 5), VALUES[BACK]))
 
@@ -204,7 +204,7 @@ def test_rows_of_a_table_are_judged_as_looking_at_every_combination_says(written
     repeats = {
         row.id
         for row in rows
-        if boxes[row.id] <= set().union(*(boxes[one.id] for one in rows if one is not row and one.listed == row.listed))
+        if boxes[row.id] <= set().union(*(boxes[other.id] for other in rows if other is not row and other.listed == row.listed))
     }
     dead = {(a.id, b.id) for a in rows for b in rows if a.listed and not b.listed and boxes[a.id] and boxes[a.id] <= boxes[b.id]}
     overlap = {
@@ -217,7 +217,7 @@ def test_rows_of_a_table_are_judged_as_looking_at_every_combination_says(written
     def named(kind):
         return {tuple(flaw.message.split("`")[3::2])[:2] for flaw in found if flaw.kind == kind}
 
-    assert {one for one, *_ in named("table row repeats")} == repeats
+    assert {row_id for row_id, *_ in named("table row repeats")} == repeats
     assert named("table rows contradict") == dead
     assert named("table rows overlap") == overlap
     for flaw in found:
@@ -244,15 +244,15 @@ def test_a_range_with_a_hole_is_told_with_what_lies_in_it(low, high, hole):
 
 @settings(max_examples=15)
 @given(CONDITIONS, CONDITIONS, st.sampled_from([Is(SERVICE, ("mscs",)), Not(Is(SERVICE, ("mscs",)))]))
-def test_a_value_has_no_way_out_exactly_if_no_deployment_with_it_meets_everything(one, other, scope):
+def test_a_value_has_no_way_out_exactly_if_no_deployment_with_it_meets_everything(first, other, scope):
     """A cluster service is without a way out if and only if requirements can apply to it and no deployment with it meets all of them."""
-    clauses = [clause("d1.a", scope, one, "worst"), clause("d1.b", one, other, "worst")]
+    clauses = [clause("d1.a", scope, first, "worst"), clause("d1.b", first, other, "worst")]
     stuck = {dict(facts).get((SERVICE, None)) for facts in ways_out([pack(*clauses)], DAY).stuck}
 
     for service in ("mscs", "pacemaker"):
         every = [[(truth(c.applies, made), truth(c.requires, made)) for c in clauses] for made in everything({SERVICE: (service,)})]
-        met = any(any(a is TRUE for a, _ in each) and all(a is FALSE or r is TRUE for a, r in each) for each in every)
-        speaks = any(a is TRUE for each in every for a, _ in each)
+        met = any(any(a is TRUE for a, _ in outcomes) and all(a is FALSE or r is TRUE for a, r in outcomes) for outcomes in every)
+        speaks = any(a is TRUE for outcomes in every for a, _ in outcomes)
         assert (service in stuck) == (speaks and not met)
 
 
@@ -268,19 +268,19 @@ def level_of(made: Pack, deployment):
 
 TIER = st.sampled_from(["middle", "worst"])
 # What is unknown for good is no level; the conditions here are all true or false for every deployment.
-DECIDED = CONDITIONS.filter(lambda one: all(truth(one, each) is not UNKNOWN for each in EVERY))
+DECIDED = CONDITIONS.filter(lambda condition: all(truth(condition, deployment) is not UNKNOWN for deployment in EVERY))
 
 
 @settings(max_examples=25)
 @given(DECIDED, DECIDED, DECIDED, TIER, TIER)
-def test_packs_judge_otherwise_exactly_if_a_deployment_is_judged_otherwise(applies, one, other, before_caps, after_caps):
+def test_packs_judge_otherwise_exactly_if_a_deployment_is_judged_otherwise(applies, first, other, before_caps, after_caps):
     """`policy diff` finds a deployment that is judged otherwise if and only if there is one, and its witnesses are."""
     kept = clause("d1.kept", applies, other, "middle")
-    before, after = pack(kept, clause("d1.a", applies, one, before_caps)), pack(kept, clause("d1.a", one, other, after_caps))
+    before, after = pack(kept, clause("d1.a", applies, first, before_caps)), pack(kept, clause("d1.a", first, other, after_caps))
     found = pack_effects(before, after, DAY)
 
     assert found.whole
-    assert found.judged_otherwise == any(level_of(before, each) != level_of(after, each) for each in EVERY)
+    assert found.judged_otherwise == any(level_of(before, deployment) != level_of(after, deployment) for deployment in EVERY)
     for effect in found.effects:
         if effect.witness is not None:
             levels = [verdict.level if verdict.applies else None for verdict in (effect.before, effect.after)]
@@ -297,7 +297,9 @@ def test_a_row_that_is_dropped_changes_a_verdict_on_its_days():
     before, after = with_row("2025-06-30"), with_row("2026-06-30")
     effects = pack_effects(before, after, DAY)
 
-    assert [(one.clause, one.before.level.word, one.after.level.word) for one in effects.effects] == [("d1.a", "unsupported", "full")]
+    assert [(effect.clause, effect.before.level.word, effect.after.level.word) for effect in effects.effects] == [
+        ("d1.a", "unsupported", "full")
+    ]
     assert [(change.what, change.id, change.how) for change in pack_changes(before, after)] == [("row", "m#one", "changed")]
     assert not pack_effects(before, before, DAY).effects
 
@@ -310,4 +312,4 @@ def test_a_row_within_another_says_something_if_it_rules_out_sooner(until, lapse
 
     found = table_flaws(Matrix("m", (PACK,), rows, FALSE)._replace(lapses=lapses))
 
-    assert any(one.kind == "table row repeats" for one in found) == repeats
+    assert any(flaw.kind == "table row repeats" for flaw in found) == repeats

@@ -103,8 +103,8 @@ def asked(command, vendor):
         pack = vendor.parents[1] / "care"
         run = command("policy", "freshness", pack, "--sources", sources or vendor.parent, "--format", "json")
         assert run.stdout, run.stderr
-        (one,) = json.loads(run.stdout)["documents"]
-        return run.returncode, one["state"], [touched["clause"] for touched in one["clauses"]], one
+        (document,) = json.loads(run.stdout)["documents"]
+        return run.returncode, document["state"], [touched["clause"] for touched in document["clauses"]], document
 
     return ask
 
@@ -115,17 +115,17 @@ def test_a_text_that_was_wrapped_linked_or_dated_anew_is_unchanged(vendor, asked
     renew(vendor, "01/02/2025", "03/04/2025")
     renew(vendor, "**same release** of\nthe [operating system](https://vendor.example/systems)", "same release of the *operating system*")
 
-    code, state, clauses, one = asked()
-    assert (code, state, clauses, one["difference"]) == (0, "unchanged", [], [])
+    code, state, clauses, document = asked()
+    assert (code, state, clauses, document["difference"]) == (0, "unchanged", [], [])
 
 
 def test_a_changed_paragraph_names_its_clause_and_shows_the_difference(vendor, asked, command):
     """The other clauses are not named, but for one that quotes nothing: nobody knows where it stood."""
     renew(vendor, "at most 16 nodes", "at most 32 nodes")
 
-    code, state, clauses, one = asked()
+    code, state, clauses, document = asked()
     assert (code, state, clauses) == (10, "changed", ["policy.size", "policy.systems"])
-    assert one["difference"] == ["- A cluster has at most 16 nodes.", "+ A cluster has at most 32 nodes."]
+    assert document["difference"] == ["- A cluster has at most 16 nodes.", "+ A cluster has at most 32 nodes."]
     text = command("policy", "freshness", vendor.parents[1] / "care", "--sources", vendor.parent).stdout
     assert "policy.size: its quotation was removed" in text and "+ A cluster has at most 32 nodes." in text
 
@@ -143,9 +143,9 @@ def test_a_document_that_is_gone_is_told_with_its_new_place(vendor, asked):
     git(vendor, "mv", "policy.md", "new/policy.md")
     git(vendor, "commit", "-qm", "two", day="2025-03-04")
 
-    code, state, clauses, one = asked()
+    code, state, clauses, document = asked()
     assert (code, state, len(clauses)) == (10, "gone", 3)
-    assert one["note"] == "moved to new/policy.md"
+    assert document["note"] == "moved to new/policy.md"
 
 
 def test_a_clone_without_history_is_compared_by_the_quoted_words(vendor, asked, tmp_path):
@@ -154,9 +154,9 @@ def test_a_clone_without_history_is_compared_by_the_quoted_words(vendor, asked, 
     (tmp_path / "shallow").mkdir()
     git(tmp_path, "clone", "-q", "--bare", "--depth", "1", f"file://{vendor}", tmp_path / "shallow" / "docs.git")
 
-    code, state, clauses, one = asked(tmp_path / "shallow")
-    assert (code, state, clauses, one["difference"]) == (10, "changed", ["policy.size"], [])
-    assert one["note"].startswith("only the quoted words were compared")
+    code, state, clauses, document = asked(tmp_path / "shallow")
+    assert (code, state, clauses, document["difference"]) == (10, "changed", ["policy.size"], [])
+    assert document["note"].startswith("only the quoted words were compared")
 
 
 def test_a_clone_of_a_mirror_is_found_by_the_name_of_its_folder(vendor, asked, tmp_path):
@@ -173,12 +173,12 @@ def test_what_cannot_be_compared_is_undecided(vendor, asked, tmp_path):
     other.mkdir(parents=True)
     git(other, "init", "-q", "-b", "main")
     git(other, "commit", "-q", "--allow-empty", "-m", "one")
-    code, state, _, one = asked(other.parent)
-    assert (code, state, one["note"]) == (11, "not compared", "there is no clone of vendor/docs")
+    code, state, _, document = asked(other.parent)
+    assert (code, state, document["note"]) == (11, "not compared", "there is no clone of vendor/docs")
 
     git(vendor, "commit", "-q", "--amend", "--no-edit", day="2024-05-06")
-    code, state, _, one = asked()
-    assert (code, state) == (11, "not compared") and "ends on 2024-05-06" in one["note"]
+    code, state, _, document = asked()
+    assert (code, state) == (11, "not compared") and "ends on 2024-05-06" in document["note"]
 
 
 def test_a_folder_without_clones_is_refused(command, tmp_path):
@@ -193,7 +193,7 @@ def test_paragraphs_of_docbook_are_those_of_its_text():
     row = "<row><entry>x</entry><entry><para>y</para></entry></row>"
     text = f"<sect1><title>A</title><!-- no --><para>Use <command>pcs</command>\n  &amp; wait.</para>{row}</sect1>"
 
-    assert [(one.words, one.is_row) for one in paragraphs(text)] == [("a", False), ("use pcs wait", False), ("x y", True)]
+    assert [(paragraph.words, paragraph.is_row) for paragraph in paragraphs(text)] == [("a", False), ("use pcs wait", False), ("x y", True)]
     assert words_of("It’s `so`") == words_of("it's so")
 
 
@@ -201,8 +201,8 @@ def test_a_quotation_that_was_never_in_the_text_is_named(vendor, asked):
     """Also where the document is unchanged; it is found once the file that holds it is named as a part."""
     pack = vendor.parents[1] / "care"
     (pack / "clauses" / "policy.yaml").write_text(CLAUSES.replace("at most 16 nodes", "you lose support"))
-    code, state, _, one = asked()
-    assert (code, state, one["misquoted"]) == (10, "unchanged", [{"clause": "policy.size", "words": "you lose support"}])
+    code, state, _, document = asked()
+    assert (code, state, document["misquoted"]) == (10, "unchanged", [{"clause": "policy.size", "words": "you lose support"}])
 
     (vendor / "phrases.ent").write_text('<!ENTITY warning "Otherwise you &verb; support."> <!ENTITY verb "lose">')
     git(vendor, "add", ".")

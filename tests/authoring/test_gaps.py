@@ -43,7 +43,7 @@ def shipped():
 
 def gap_kinds(printed: str) -> list[tuple[str, tuple[str, ...]]]:
     """The gaps that `case rehearse --format json` printed."""
-    return [(gap["kind"], tuple(one["clause"] for one in gap["clauses"])) for gap in json.loads(printed)["gaps"]]
+    return [(gap["kind"], tuple(clause["clause"] for clause in gap["clauses"])) for gap in json.loads(printed)["gaps"]]
 
 
 REFERRALS = ("kb810986.refer-when-not-reproduced", "kb810986.refer-when-believed", "kb810986.refer-otherwise")
@@ -51,49 +51,49 @@ REFERRALS = ("kb810986.refer-when-not-reproduced", "kb810986.refer-when-believed
 
 def test_the_shipped_policies_leave_the_gaps_that_their_texts_leave(shipped):
     """KB 810986 sends to a silent vendor, makes nobody the liaison and stops its help; KB 810987 points to the hardware vendor."""
-    found = {(one.gap.kind, one.issue, tuple(clause.id for clause in one.gap.clauses)) for one in shipped.gaps}
+    found = {(gap.gap.kind, gap.issue, tuple(clause.id for clause in gap.gap.clauses)) for gap in shipped.gaps}
 
     assert ("silent vendor", "yes", REFERRALS) in found
     assert ("no primary liaison", "yes", ("kb810986.not-the-primary-liaison",)) in found
     assert ("no one troubleshoots", "yes", ("kb810986.help-with-exchange-issues",)) in found
     assert ("no one troubleshoots", "no", ("kb810986.help-with-exchange-issues",)) in found
-    pointing = [clause.id for one in find_gaps(packs(documents=("KB810987",))).gaps for clause in one.gap.clauses]
+    pointing = [clause.id for gap in find_gaps(packs(documents=("KB810987",))).gaps for clause in gap.gap.clauses]
     assert "kb810987.ask-the-hardware-vendor-first" in pointing
     assert shipped.combinations == shipped.of and shipped.groups > 3
 
 
 def test_every_gap_is_told_once(shipped):
     """No two gaps have the same provider, issue, kind and clauses."""
-    keys = [(one.provider, one.issue, one.gap.kind, one.gap.clauses) for one in shipped.gaps]
+    keys = [(gap.provider, gap.issue, gap.gap.kind, gap.gap.clauses) for gap in shipped.gaps]
 
     assert len(keys) == len(set(keys))
 
 
 def test_a_witness_shows_its_gap_by_the_real_command(shipped, command, tmp_path):
     """`check` takes every witness file, and `case rehearse` finds the gap again in those that a policy speaks about."""
-    documents = [word for one in load_pack(EXCHANGE).documents for word in ("--document", one.id)]
-    for number, one in enumerate(shipped.gaps, 1):
+    documents = [word for document in load_pack(EXCHANGE).documents for word in ("--document", document.id)]
+    for number, gap in enumerate(shipped.gaps, 1):
         file = tmp_path / f"gap-{number}.yaml"
-        file.write_text(deployment_file(one.witness, f"gap-{number}"))
+        file.write_text(deployment_file(gap.witness, f"gap-{number}"))
         checked = command("check", file, "--exit-zero")
         rehearsed = command("case", "rehearse", file, "--format", "json", "--as-of", DAY, "--known", DAY, *documents)
 
         assert checked.returncode == 0, checked.stderr
-        if one.gap.kind == "nobody speaks":
+        if gap.gap.kind == "nobody speaks":
             assert "says anything" in rehearsed.stderr and rehearsed.returncode == 1
-        elif one.issue == "yes":
-            assert (one.gap.kind, tuple(clause.id for clause in one.gap.clauses)) in gap_kinds(rehearsed.stdout)
+        elif gap.issue == "yes":
+            assert (gap.gap.kind, tuple(clause.id for clause in gap.gap.clauses)) in gap_kinds(rehearsed.stdout)
 
 
 def test_a_witness_has_no_fact_too_many():
     """Without any one of its facts (workload and cluster service aside) a witness no longer shows its gap."""
     found = find_gaps(packs(documents=("KB810987",)))
-    one = next(gap for gap in found.gaps if gap.gap.clauses and gap.gap.clauses[0].id == "kb810987.ask-the-hardware-vendor-first")
+    chosen = next(gap for gap in found.gaps if gap.gap.clauses and gap.gap.clauses[0].id == "kb810987.ask-the-hardware-vendor-first")
 
-    assert [field for field, _ in one.witness] == [*NEEDED, "nodes.os.release", "hardware.catalog_listing"]
-    for fact in one.witness[2:]:
-        fewer = checking.judge(witness_of(tuple(other for other in one.witness if other != fact)), shipped_packs(), as_of=DAY, known=DAY)
-        finding = next(f for verdict in fewer for f in verdict.findings if f.clause == one.gap.clauses[0])
+    assert [field for field, _ in chosen.witness] == [*NEEDED, "nodes.os.release", "hardware.catalog_listing"]
+    for fact in chosen.witness[2:]:
+        fewer = checking.judge(witness_of(tuple(other for other in chosen.witness if other != fact)), shipped_packs(), as_of=DAY, known=DAY)
+        finding = next(f for verdict in fewer for f in verdict.findings if f.clause == chosen.gap.clauses[0])
         assert finding.outcome == "unknown"
 
 
@@ -101,7 +101,7 @@ def test_two_texts_that_send_to_each_other_are_a_circle(tmp_path, command):
     """The provider's text refers to the cluster vendor and the vendor's, of another pack, refers back: a circle."""
     folders = circle(tmp_path)
     found = find_gaps(packs(*folders))
-    gap = next(one for one in found.gaps if one.gap.kind == "circle")
+    gap = next(gap for gap in found.gaps if gap.gap.kind == "circle")
     file = tmp_path / "witness.yaml"
     file.write_text(deployment_file(gap.witness, "witness"))
     options = [option for folder in folders for option in ("--pack", folder)]
@@ -116,7 +116,7 @@ def test_the_text_of_a_vendor_ends_its_silence(tmp_path):
     """Where the vendor has a text of its own, nobody is sent to a silent vendor; where it has none, the customer is."""
     provider, vendor = circle(tmp_path)
     alone, both = find_gaps(packs(provider)), find_gaps(packs(provider, vendor))
-    silent = [next(iter([one for one in found.gaps if one.gap.kind == "silent vendor"]), None) for found in (alone, both)]
+    silent = [next(iter([gap for gap in found.gaps if gap.gap.kind == "silent vendor"]), None) for found in (alone, both)]
 
     assert silent[0] is not None
     # LifeKeeper has a text now; for any other cluster service the vendor is as silent as before.
@@ -130,8 +130,8 @@ def test_a_text_by_which_somebody_always_helps_leaves_no_gap_of_help(tmp_path):
     )
     silent = write_pack(tmp_path / "b", "alpha", duty("alpha", "customer", "must", "engage-vendor", "case-open", "{present: true}"))
 
-    assert "no one troubleshoots" not in [one.gap.kind for one in find_gaps(packs(helping)).gaps]
-    assert "no one troubleshoots" in [one.gap.kind for one in find_gaps(packs(silent)).gaps]
+    assert "no one troubleshoots" not in [gap.gap.kind for gap in find_gaps(packs(helping)).gaps]
+    assert "no one troubleshoots" in [gap.gap.kind for gap in find_gaps(packs(silent)).gaps]
 
 
 def test_a_bound_that_was_hit_is_told():
@@ -140,7 +140,7 @@ def test_a_bound_that_was_hit_is_told():
     found = find_gaps(compiled, limit=7)
 
     assert not found.whole and found.combinations == 7
-    assert f"the first 7 of {found.of} combinations" in render(found, [one.pack for one in compiled], DAY, 400)
+    assert f"the first 7 of {found.of} combinations" in render(found, [selected.pack for selected in compiled], DAY, 400)
     assert json.loads(render_json(found, DAY))["looked_at"]["whole"] is False
 
 
@@ -204,7 +204,7 @@ def test_makers_of_whom_nothing_was_found_are_named():
     """Where a maker's own word is missing, the report says so: silence is not left to be read as agreement."""
     report = render(find_gaps([]), [], "2026-12-18", 200, not_found=not_found_of_makers(shipped_packs()))
 
-    assert [one for one in ("InfoScale", "LifeKeeper", "EXPRESSCLUSTER", "Serviceguard", "DH2i") if one not in report] == []
+    assert [name for name in ("InfoScale", "LifeKeeper", "EXPRESSCLUSTER", "Serviceguard", "DH2i") if name not in report] == []
 
 
 def test_makers_without_a_text_on_cases_are_said_to_have_published_none(tmp_path):
@@ -220,11 +220,11 @@ def test_makers_without_a_text_on_cases_are_said_to_have_published_none(tmp_path
 def test_all_packs_together_are_searched_whole_and_every_witness_could_be_built():
     """Several products are among them, and the provider has a part in each deployment."""
     found = find_gaps(prepare(shipped_packs(), (), DAY, DAY))
-    witnesses = [(one.provider, dict(one.witness)) for one in found.gaps if one.provider]
+    witnesses = [(gap.provider, dict(gap.witness)) for gap in found.gaps if gap.provider]
     systems = {"red-hat": "rhel", "suse": "sles"}
 
     assert found.combinations == found.of
-    assert {"cluster-service", "storage-software", "kernel-module", "hypervisor"} <= {one.component.id for one in found.gaps}
+    assert {"cluster-service", "storage-software", "kernel-module", "hypervisor"} <= {gap.component.id for gap in found.gaps}
     assert {"exchange-server", "sql-server", "oracle-database"} <= {facts["workload.product"] for _, facts in witnesses}
     for provider, facts in witnesses:
         system = facts.get("nodes.os.release", "")

@@ -162,7 +162,7 @@ def test_a_mistake_is_told_with_its_place_and_nothing_is_written(tmp_path, chang
     with pytest.raises(CatalogueError) as caught:
         import_catalogue(SAMPLE / "list.csv", tmp_path / "mapping.yaml", tmp_path / "pack", DAY)
 
-    told = [str(one) for one in caught.value.problems]
-    assert any(expected in one for one in told), told
-    assert all(one.hint and one.place and one.place.line for one in caught.value.problems)
+    told = [str(problem) for problem in caught.value.problems]
+    assert any(expected in message for message in told), told
+    assert all(problem.hint and problem.place and problem.place.line for problem in caught.value.problems)
     assert not (tmp_path / "pack").exists()

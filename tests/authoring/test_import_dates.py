@@ -96,7 +96,7 @@ def test_a_newer_pack_takes_the_place_of_the_one_that_ships(command, sources):
     for name in ("microsoft-lifecycle", "another-name"):
         assert command("policy", "import-dates", sources / "moved.md", "-o", sources / name).returncode == 0
         answer = json.loads(command("check", deployment, "--pack", sources / name, "--as-of", "2026-01-01", "--format", "json").stdout)
-        levels.append(next(one["best"] for one in answer["verdicts"] if one["issuer"] == "microsoft"))
+        levels.append(next(verdict["best"] for verdict in answer["verdicts"] if verdict["issuer"] == "microsoft"))
 
     assert levels == ["full", "unsupported"]
 
@@ -210,7 +210,7 @@ def test_a_linux_cluster_is_judged_by_the_life_cycle_of_its_release(command, tmp
     (tmp_path / "cluster.yaml").write_text(f"nodes: [{{name: A, os: {{{system}}}}}, {{name: B, os: {{{system}}}}}]\n")
     documents = ("--document", "endoflife-rhel", "--document", "endoflife-sles")
     run = command("check", tmp_path / "cluster.yaml", *documents, "--as-of", day, "--format", "json")
-    verdict = next(one for one in json.loads(run.stdout)["verdicts"] if one["best"] is not None)
+    verdict = next(verdict for verdict in json.loads(run.stdout)["verdicts"] if verdict["best"] is not None)
 
     rows = sorted({row["row"] for finding in verdict["findings"] for row in finding.get("ended", ())})
     assert (verdict["worst"], verdict["best"], rows) == expected
@@ -246,7 +246,7 @@ def life_cycles(draw):
     product = draw(st.sampled_from(list(PRODUCTS.values())))
     # A release belongs to its product: "2016" of SQL Server is no value, but a name that is understood as one.
     field, one_of_them = ("workload.release", ONE_RELEASE[product.workload]) if product.workload else ("nodes.os.release", None)
-    values = [one for family in FIELDS[field].families if one_of_them is None or one_of_them in family for one in family]
+    values = [release for family in FIELDS[field].families if one_of_them is None or one_of_them in family for release in family]
     days = st.dates(date(1990, 1, 1), date(2040, 1, 1)).map(date.isoformat)
     rows = []
     for release in draw(st.lists(st.sampled_from(values), min_size=1, max_size=4, unique=True)):
@@ -266,7 +266,7 @@ def test_any_life_cycle_gives_a_pack_that_loads_and_whose_examples_come_out(life
     assert run_examples(pack).problems == []
     ends = {row.until for row in life.rows if row.until is not None}
     fails = [example for clause in pack.clauses for example in clause.examples if example.kind == "fails"]
-    assert {(date.fromisoformat(one) + timedelta(1)).isoformat() for one in ends} <= {example.as_of for example in fails}
+    assert {(date.fromisoformat(end) + timedelta(1)).isoformat() for end in ends} <= {example.as_of for example in fails}
 
 
 def test_importing_again_keeps_the_vocabulary_and_the_topics(command, sources, tmp_path):

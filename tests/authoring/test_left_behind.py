@@ -21,14 +21,14 @@ SYSTEM, RELEASE = "nodes.os.release", "workload.release"
 
 def systems(*releases: str, unlisted=UNKNOWN):
     """A pack with a table of the operating systems on which something is supported."""
-    table = Matrix("systems", (SYSTEM,), tuple(Row(one, (Is(SYSTEM, (one,)),)) for one in releases), unlisted)
+    table = Matrix("systems", (SYSTEM,), tuple(Row(release, (Is(SYSTEM, (release,)),)) for release in releases), unlisted)
     return pack("vendor", (clause("on-system", requires=Every("nodes", InMatrix("systems"))),))._replace(matrices=(table,), id="own")
 
 
 def found(packs, upkeep=None, shipped=("own", "sql", "old")):
     """Kind and severity of what is found, by pack."""
     flaws = left_behind(packs, upkeep or {}, shipped, DAY)
-    return {name: [(one.kind, one.severity) for one in many] for name, many in flaws.items() if many}
+    return {name: [(flaw.kind, flaw.severity) for flaw in many] for name, many in flaws.items() if many}
 
 
 def test_a_release_in_support_that_no_table_names_is_an_error_in_a_pack_that_ships():
@@ -69,7 +69,7 @@ def test_a_document_of_which_another_pack_has_a_newer_revision_is_an_error(by):
     if by == "file":
         new = new._replace(address="https://github.com/vendor/docs/blob/main/policy.md")
         upkeep = {"old": Upkeep(kept_in=(Kept("DOC1", "vendor/docs", "policy.md", ""),))}
-    first, second = (pack("vendor", (clause(f"{one}.x"),), (text,))._replace(id=one) for one, text in (("old", old), ("own", new)))
+    first, second = (pack("vendor", (clause(f"{name}.x"),), (text,))._replace(id=name) for name, text in (("old", old), ("own", new)))
 
     assert found([first, second], upkeep) == {"old": [("newer revision known", "error")]}
     assert found([first._replace(documents=(old, new._replace(id="DOC2", address=address)))]) == {}
@@ -91,9 +91,9 @@ def sql(*cells: object, answers: tuple[str, ...] = ()):
     rows = tuple(Row(str(number), (cell, Is(SYSTEM, ("windows-server-2019",)))) for number, cell in enumerate(cells))
     table = Matrix("sql", (RELEASE, SYSTEM), rows, FALSE)
     scope = Is("workload.product", ("sql-server",))
-    one = clause("sql.systems", applies=scope, requires=Every("nodes", InMatrix("sql")))
+    rule = clause("sql.systems", applies=scope, requires=Every("nodes", InMatrix("sql")))
     other = clause("sql.all", applies=scope, requires=Every("nodes", Is(SYSTEM, ("windows-server-2019",))), answers=answers)
-    return pack("vendor", (one, other))._replace(matrices=(table,), id="sql")
+    return pack("vendor", (rule, other))._replace(matrices=(table,), id="sql")
 
 
 def test_a_table_that_says_yes_to_a_release_it_does_not_name_is_an_error():
@@ -115,11 +115,13 @@ def test_a_table_of_systems_that_loses_its_column_of_releases_is_an_error(name):
 
     def cut(table):
         kept = [number for number, column in enumerate(table.columns) if column != RELEASE]
-        rows = tuple(row._replace(cells=tuple(row.cells[one] for one in kept)) for row in table.rows)
-        return table._replace(columns=tuple(table.columns[one] for one in kept), rows=rows)
+        rows = tuple(row._replace(cells=tuple(row.cells[index] for index in kept)) for row in table.rows)
+        return table._replace(columns=tuple(table.columns[index] for index in kept), rows=rows)
 
-    packs = [own._replace(matrices=tuple(cut(one) if one.id == name else one for one in own.matrices)) for own in shipped_packs()]
-    severity = {one.id: "error" for one in packs}
+    packs = [
+        own._replace(matrices=tuple(cut(matrix) if matrix.id == name else matrix for matrix in own.matrices)) for own in shipped_packs()
+    ]
+    severity = {pack.id: "error" for pack in packs}
 
     assert list(tables_without_releases(shipped_packs(), severity)) == []
     assert any(f"`{name}`" in flaw.message for _, flaw in tables_without_releases(packs, severity))

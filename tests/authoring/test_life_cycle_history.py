@@ -86,15 +86,15 @@ def test_a_history_that_is_cut_off_is_said_to_be(file, tmp_path):
 
 def test_no_imported_release_is_supported_or_ended_before_its_end_was_known():
     """In every imported table that ships an end has its own day, before which no row says the same of that release."""
-    imported = [one for one in shipped_packs() if (SHIPPED / one.id / "pack.yaml").read_text().startswith(MADE_BY)]
-    tables = [one for pack in imported for one in pack.matrices if one.id.endswith(".releases")]
+    imported = [pack for pack in shipped_packs() if (SHIPPED / pack.id / "pack.yaml").read_text().startswith(MADE_BY)]
+    tables = [matrix for pack in imported for matrix in pack.matrices if matrix.id.endswith(".releases")]
 
     assert len(tables) >= 9
     for table in tables:
         for row in table.rows:
             assert row.dates.published is not None, (table.id, row.id)
             before = table.on(row.dates.until or TODAY, day_from(row.dates.published, -1))
-            assert row.cells not in [one.cells for one in before.rows], (table.id, row.id)
+            assert row.cells not in [row.cells for row in before.rows], (table.id, row.id)
 
 
 @pytest.mark.parametrize(
@@ -124,14 +124,14 @@ def test_a_changed_day_of_a_life_cycle_is_a_change_and_a_new_patch_is_none(file,
     import_dates([file], tmp_path / "pack", TODAY)
     file.write_text(NOW.replace(old, new))
     git(file.parent, "commit", "-qam", "four", day="2026-02-03")
-    (one,) = followed([str(tmp_path / "pack")], (), tmp_path / "clones").followed
+    (document,) = followed([str(tmp_path / "pack")], (), tmp_path / "clones").followed
 
-    assert one.state == ("changed" if difference else "unchanged")
-    assert [line[: len(start)] for line, start in zip(one.lines, difference, strict=True)] == difference
+    assert document.state == ("changed" if difference else "unchanged")
+    assert [line[: len(start)] for line, start in zip(document.lines, difference, strict=True)] == difference
 
 
 def test_days_that_could_not_be_compared_are_not_called_unchanged(file, tmp_path):
     """A life cycle quotes no words, so without the cited commit nothing is known of it."""
     import_dates([file], tmp_path / "pack", TODAY, revision="commit 0123456789ab")
 
-    assert [one.state for one in followed([str(tmp_path / "pack")], (), tmp_path / "clones").followed] == ["not compared"]
+    assert [document.state for document in followed([str(tmp_path / "pack")], (), tmp_path / "clones").followed] == ["not compared"]

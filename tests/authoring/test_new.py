@@ -29,7 +29,7 @@ def run(capsys, monkeypatch, tmp_path):
     monkeypatch.setenv("COLUMNS", "80")
 
     def called(*arguments: object) -> tuple[int, str, str]:
-        code = main([str(one) for one in arguments])
+        code = main([str(argument) for argument in arguments])
         printed = capsys.readouterr()
         return code, printed.out, printed.err
 
@@ -82,7 +82,7 @@ def test_a_pack_that_was_started_loads_and_says_what_is_left(run):
     covered = run("policy", "coverage", "agreement-2026", "--source", "agreement-2026.txt", "--pack", "care")
 
     assert code == 0 and f"{len(every)} sentences" in said
-    assert [one[0] for one in listed] == [one.hash for one in every]
+    assert [line[0] for line in listed] == [sentence.hash for sentence in every]
     assert listed[-1][1] == "One two three four five six seven eight nine ten eleven twelve ..."
     pack = load_pack(Path("care"))
     assert pack.clauses == () and pack.documents[0].title == 'A "title": \\ #1' and pack.documents[0].published == "2026-02-01"

@@ -65,7 +65,7 @@ def test_what_is_written_is_read_again_and_judges_as_the_rows_say(life):
     """Rows of a life cycle come back from their documents as they were, and from the pack made of them, whose examples come out."""
     again = [read(document_of(row, "2026-11-23"), file_name(life.product.name, row).removesuffix(".json")) for row in life.rows]
     assert all(problems == [] for _, problems in again)
-    [back] = joined([one for one, _ in again])
+    [back] = joined([cycle for cycle, _ in again])
     assert [row._replace(cycle="") for row in back.rows] == [row._replace(cycle="") for row in life.rows]
 
     pack = parse_files([(f"made/{name}", text.encode()) for name, text in pack_files("made", [back], "2026-11-26").items()], "made")
@@ -90,7 +90,7 @@ def test_what_is_wrong_with_a_document_is_told(key, value, message):
     said = {name: text for name, text in (RIGHT | {key: value}).items() if text is not None}
     _, problems = read(json.dumps(said), "rhel@7")
 
-    assert message in " ".join(one.message for one in problems)
+    assert message in " ".join(problem.message for problem in problems)
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ def test_moments_stand_in_the_order_that_the_standard_asks_for(said, message):
     """Tests 7.1.1 and 7.1.3 of the standard: by moments, not by the days as written, and without what is still to be announced."""
     life, problems = read(json.dumps(RIGHT | said), "rhel@7")
 
-    assert message in " ".join(one.message for one in problems) if message else (problems == [] and life is not None)
+    assert message in " ".join(problem.message for problem in problems) if message else (problems == [] and life is not None)
 
 
 @pytest.mark.parametrize("stem", ["7", "rhel", "rhel@", "rhle@7"])
@@ -126,7 +126,7 @@ def test_a_pack_goes_out_and_comes_in_by_the_command(command, tmp_path):
     assert written.returncode == 0 and "the format cannot say who gets it" in written.stdout
     documents = sorted((tmp_path / "out").iterdir())
     assert [path.name for path in documents] == [f"rhel@{release}.json" for release in (10, 5, 6, 7, 8, 9)]
-    tables = next(one for one in shipped_packs() if one.id == "red-hat-rhel-lifecycle").matrices
+    tables = next(pack for pack in shipped_packs() if pack.id == "red-hat-rhel-lifecycle").matrices
     published = max(row.dates.published or "" for table in tables for row in table.rows)
     assert json.loads(documents[3].read_text()) == RIGHT | {"last_updated": f"{published}T00:00:00Z"}
 

@@ -15,7 +15,7 @@ RELEASES = ("rhel-8", "rhel-9", "rhel-10")
 
 def life_cycle(*releases: str):
     """A pack that says until when these releases are in support."""
-    rows = tuple(Row(one, (Is("nodes.os.release", (one,)),), dates=Dates(until="2032-05-31")) for one in releases)
+    rows = tuple(Row(release, (Is("nodes.os.release", (release,)),), dates=Dates(until="2032-05-31")) for release in releases)
     table = Matrix("ends", ("nodes.os.release",), rows, UNKNOWN)
     within = clause("ends.within", requires=Every("nodes", InMatrix("ends")))
     return pack("vendor", (within,))._replace(id="ends", life_cycle=True, matrices=(table,))
@@ -47,4 +47,4 @@ def test_a_requirement_without_words_for_its_failure_is_a_note():
     bare = clause("a", requires=Is("cluster.fencing_enabled", (True,)))
     worded = bare._replace(id="b", failed="Fencing is off.", fix="Switch it on.")
 
-    assert [one.message for one in _wordless(pack("vendor", (bare, worded)))] == ["`a` has no `failed` and no `fix`"]
+    assert [flaw.message for flaw in _wordless(pack("vendor", (bare, worded)))] == ["`a` has no `failed` and no `fix`"]

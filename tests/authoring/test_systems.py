@@ -50,14 +50,14 @@ VENDORS_SAY_YES = (
 @pytest.fixture(scope="module")
 def found():
     """How the typical systems come out by the built-in packs."""
-    return {one.system: one for one in typical_systems((), CACHE)}
+    return {system.system: system for system in typical_systems((), CACHE)}
 
 
 def test_most_typical_systems_are_decided(found):
     """Of at least 40 systems nine of ten are decided or not covered by any document that was looked for, and three of four decided."""
     assert len(found) >= 40
-    assert sum(one.decided for one in found.values()) >= 0.75 * len(found)
-    assert sum(one.accounted_for for one in found.values()) >= 0.9 * len(found)
+    assert sum(outcome.decided for outcome in found.values()) >= 0.75 * len(found)
+    assert sum(outcome.accounted_for for outcome in found.values()) >= 0.9 * len(found)
 
 
 def test_public_questions_are_answered_as_the_vendors_answer(found):
@@ -68,9 +68,9 @@ def test_public_questions_are_answered_as_the_vendors_answer(found):
 
 def test_a_system_that_is_open_names_the_fact_it_waits_for(found):
     """Each system that is neither decided nor left out by the documents asks a question."""
-    waiting = [one for one in found.values() if one.answer.status == "open"]
+    waiting = [outcome for outcome in found.values() if outcome.answer.status == "open"]
 
-    assert [one.system for one in waiting if not (one.answer.questions and one.because.endswith("?"))] == []
+    assert [outcome.system for outcome in waiting if not (outcome.answer.questions and outcome.because.endswith("?"))] == []
 
 
 def test_the_command_shows_every_system_and_succeeds_as_shipped(command, found):
@@ -78,7 +78,9 @@ def test_the_command_shows_every_system_and_succeeds_as_shipped(command, found):
     text = command("policy", "coverage", "--systems")
     told = json.loads(command("policy", "coverage", "--systems", "--format", "json").stdout)
 
-    assert {one["system"]: one["answer"]["status"] for one in told["systems"]} == {name: one.answer.status for name, one in found.items()}
+    assert {system["system"]: system["answer"]["status"] for system in told["systems"]} == {
+        name: outcome.answer.status for name, outcome in found.items()
+    }
     assert " ".join(text.stdout.split()).startswith(summary(list(found.values())))
     assert text.returncode == 0
 
@@ -89,8 +91,8 @@ def test_the_command_shows_every_system_and_succeeds_as_shipped(command, found):
 )
 def test_only_a_system_that_nothing_covers_and_nobody_looked_into_is_a_failure(found, monkeypatch, status, looked_for, well):
     """The first line says so, too."""
-    one = found["RHEL 7 High Availability"]
-    changed = one._replace(answer=one.answer._replace(status=status, looked_for=looked_for))
+    outcome = found["RHEL 7 High Availability"]
+    changed = outcome._replace(answer=outcome.answer._replace(status=status, looked_for=looked_for))
     monkeypatch.setattr(keeping, "typical_systems", lambda *_: [changed])
     text, whole = keeping.systems_coverage((), "text", 200)
 
@@ -110,4 +112,4 @@ def test_every_mistake_in_a_list_of_systems_is_told_at_once():
     )
     parse_systems(tree, problems)
 
-    assert [one.place.line for one in problems] == [2, 3, 4, 5]
+    assert [problem.place.line for problem in problems] == [2, 3, 4, 5]

@@ -23,9 +23,9 @@ def test_every_mistake_is_told_at_once():
     """Names that the pack does not have, and texts that are no repository, path, commit, day or field."""
     problems = Problems()
     tree, _ = read_marked(WRONG, "upkeep.yaml")
-    parse_upkeep(tree, next(one for one in shipped_packs() if one.id == "microsoft-sql-server-clusters"), problems)
+    parse_upkeep(tree, next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters"), problems)
 
-    assert [one.place.line for one in problems] == [2] * 4 + [4] * 4
+    assert [problem.place.line for problem in problems] == [2] * 4 + [4] * 4
     assert "did you mean `KB2681562`?" in str(problems[0])
 
 
@@ -39,7 +39,7 @@ def test_the_upkeep_that_ships_is_right():
 
 def test_an_address_on_github_says_where_the_text_is_kept():
     """Repository, commit and path are read from it."""
-    pack = next(one for one in shipped_packs() if one.id == "microsoft-sql-server-clusters")
+    pack = next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters")
     kept = kept_where(pack.document("KB2681562"), load_upkeep(SHIPPED / pack.id, pack))
 
     assert kept is not None

@@ -226,7 +226,7 @@ def test_what_was_bought_ends_too_and_lifts_nothing_for_another_release(advised)
 def test_an_update_that_does_for_the_time_being_is_named_beside_the_migration(advised):
     """Who cannot migrate at once learns the small work that brings support back, and for how long."""
     said = advised("{product: SQL Server 2016 SP2, topology: FCI}", "Windows Server 2019", day="2025-01-15")
-    assert any("update to SQL Server 2016 SP3" in one and "14 July 2026" in one for one in said.notes)
+    assert any("update to SQL Server 2016 SP3" in note and "14 July 2026" in note for note in said.notes)
 
 
 def test_fencing_is_switched_on_only_when_each_node_has_its_device(advised):

@@ -211,7 +211,7 @@ def test_no_plan_leads_to_a_service_pack_that_comes_later(day, pack):
 
 def test_what_is_wanted_does_not_count_as_a_policy_that_speaks():
     """A choice that meets what is wanted and leaves no document with a say is in the way of every level."""
-    packs = prepare([one for one in shipped_packs() if one.issuer == "suse"], as_of=DATES[1], known=DATES[3])
+    packs = prepare([pack for pack in shipped_packs() if pack.issuer == "suse"], as_of=DATES[1], known=DATES[3])
     small = {"cluster.service": Known("mscs"), "workload.product": Known("other")}
     ground = Requirements([*packs, wanted({"workload.product": ("other",)})], Level.FULL)
     planner = Planner(SearchSpace(ground, deployment_of("small", small, {"nodes": Listing((), True)}), load_model(None)))
@@ -249,7 +249,7 @@ def test_the_same_question_gives_the_same_bytes_in_json(capsys):
     assert first == second
     assert tree["proven"] is True
     assert tree["ways"][0]["cost"] == sum(step["cost"] for step in tree["ways"][0]["steps"])
-    assert {one["worst"] for one in tree["ways"][0]["after"]} == {"full"}
+    assert {verdict["worst"] for verdict in tree["ways"][0]["after"]} == {"full"}
 
 
 def test_a_plan_applied_to_the_file_leads_to_the_level(capsys, tmp_path):

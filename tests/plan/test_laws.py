@@ -226,6 +226,10 @@ def test_a_plan_asks_for_no_known_fact_and_says_where_a_document_is_lacking(case
 def test_a_release_that_ended_is_never_a_dead_end(cases):
     """Where only life cycles are in the way, there is a plan, unless nobody knows what runs."""
     ends = {clause.id for pack in shipped_packs() if is_life_cycle(pack) for clause in pack.clauses}
-    ended = [case for case in cases if case.answer and case.answer.findings and ends.issuperset(one.clause for one in case.answer.findings)]
+    ended = [
+        case
+        for case in cases
+        if case.answer and case.answer.findings and ends.issuperset(finding.clause for finding in case.answer.findings)
+    ]
     assert ended
     assert [case.name for case in ended if not (case.planned.advice.phases or case.planned.plan.first)] == []

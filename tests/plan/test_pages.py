@@ -59,16 +59,16 @@ def planned(name: str) -> Planned:
     return make.plan([renamed(name)], wish, Question(as_of="2025-06-25", known=DAY, cache=CACHE))
 
 
-def as_one(one: Planned) -> Planned:
+def as_one(planned: Planned) -> Planned:
     """Return a plan on whose path all nodes are changed at one moment, and validated then."""
-    assert one.path is not None
-    first, roll = one.path.stages
+    assert planned.path is not None
+    first, roll = planned.path.stages
     changes = tuple(change for step in roll.steps for change in step.changes)
     run = StepChange(RUN, "operating-system", None, "full-run", True, "Run the validation")
-    steps = [PathStep(number, "change", (), changes, (), one.path.end) for number in (2, 3)]
+    steps = [PathStep(number, "change", (), changes, (), planned.path.end) for number in (2, 3)]
     together = roll._replace(kind="together", steps=(steps[0]._replace(nodes=roll.nodes),))
     validate = Stage("validate", (), (), 1, (steps[1]._replace(kind="validate", changes=(run,)),))
-    return one._replace(path=one.path._replace(stages=(first, together, validate)))
+    return planned._replace(path=planned.path._replace(stages=(first, together, validate)))
 
 
 @lru_cache
@@ -89,7 +89,7 @@ def renamed(name: str) -> Path:
     tree = yaml.safe_load((STORIES / "exchange-2016-to-subscription-edition" / "evidence" / "deployment.yaml").read_text())
     node = tree["nodes"][0]
     names = [f"EX{number}" for number in range(1, 17)] if name == "sixteen" else [HOSTILE, '1. <i>&"]; click a', "- `]`"]
-    tree["nodes"] = [{**copy.deepcopy(node), "name": one} for one in names]
+    tree["nodes"] = [{**copy.deepcopy(node), "name": name} for name in names]
     tree["cluster"]["shared_storage"] = "none"
     if name == "hostile":
         tree["deployment"] = HOSTILE
@@ -129,20 +129,25 @@ def test_every_step_and_clause_stands_in_every_format(name, form):
     """Each step of the plan and of the path, each clause that asks for one, stands in the way or cannot be met, is told in each format."""
     seen = read_back(rendered(name, form), form).replace("`", "").lower()
     page, path = page_of(planned(name)), planned(name).path
-    told = [page.answer, page.core_reason, *(fact for one in page.core for fact in one.facts), *(one.ground.clause for one in page.core)]
+    told = [
+        page.answer,
+        page.core_reason,
+        *(fact for blocker in page.core for fact in blocker.facts),
+        *(blocker.ground.clause for blocker in page.core),
+    ]
     assert bool(page.first) is (name == "what-runs")
     assert bool(page.minding) is (name not in ("no-way", "what-runs"))
-    told += [one.clause for one in page.minding]
+    told += [duty.clause for duty in page.minding]
     told += [text for step in page.first for text in (step.title, step.must)]
     for step in page.ways[0].steps if page.ways else ():
         alone = path is None or form != "mermaid" or step.kind == "look"
-        told += [step.title, *(one.clause for one in step.asked_by)] if alone else []
+        told += [step.title, *(rule.clause for rule in step.asked_by)] if alone else []
     for way in page.ways[1:]:
         told += way.differs
     if path is not None:
         walked = path_page(path)
-        told += [walked.answer, *walked.notes, walked.looks, walked.until, *(one.said for one in walked.deadlines)]
-        told += [clause_name(one.requirement) for step in path.steps for one in step.after.in_the_way]
+        told += [walked.answer, *walked.notes, walked.looks, walked.until, *(deadline.said for deadline in walked.deadlines)]
+        told += [clause_name(unmet.requirement) for step in path.steps for unmet in step.after.in_the_way]
         for stage in walked.stages:
             told += [*stage.does, stage.title, stage.throughout]
             told += [text for step in stage.steps for text in (step.title, *step.beside)]
@@ -164,8 +169,10 @@ def test_the_json_is_valid_and_has_every_step(name):
         [step.field for step in way.steps] for way in plan.ways
     ]
     assert [step["field"] for step in document["first"]] == [step.field for step in plan.first]
-    assert [one["clause"] for one in document["minding"]] == [one.clause.id for one in plan.minding]
-    assert [one.get("clause", one.get("rule")) for one in document["core"]] == [one.requirement.clause.id for one in plan.core]
+    assert [duty["clause"] for duty in document["minding"]] == [duty.clause.id for duty in plan.minding]
+    assert [blocker.get("clause", blocker.get("rule")) for blocker in document["core"]] == [
+        blocker.requirement.clause.id for blocker in plan.core
+    ]
     assert (document["path"] is None) == (path is None)
     if path is None:
         return
@@ -188,7 +195,7 @@ def test_the_page_stands_alone(name):
     assert "default-src 'none'; style-src 'sha256-" in made and made.count("<style") == 1
     assert {tag for tag, _ in page.elements} & {"script", "link", "img", "iframe", "object", "a", "use", "b1", "i"} == set()
     for _, attributes in page.elements:
-        assert not any(one.startswith("on") or one in ("src", "href", "style") for one in attributes)
+        assert not any(attribute.startswith("on") or attribute in ("src", "href", "style") for attribute in attributes)
     levels = [int(tag[1]) for tag, _ in page.elements if re.fullmatch("h[1-6]", tag)]
     assert levels[0] == 1 and levels.count(1) == 1 and all(after - before <= 1 for before, after in pairwise(levels))
     assert all({"role", "aria-hidden", "class"} & set(attributes) for tag, attributes in page.elements if tag == "svg")
@@ -226,7 +233,7 @@ def test_every_line_of_the_diagram_is_of_the_grammar_relied_on(name, full):
     named = {
         match.group() for bone in bones if "[" in bone or "{{" in bone for match in [re.match(r"(?:subgraph )?([a-z]+\d*)", bone)] if match
     }
-    nodes = {one.removeprefix("subgraph ") for one in named}
+    nodes = {line.removeprefix("subgraph ") for line in named}
     ends = {
         word for bone in bones for arrow in ("-->", "-.-") if arrow in bone for word in re.findall(_NAME, re.sub(r":::[a-z]+", "", bone))
     }
@@ -240,14 +247,14 @@ def test_a_label_shows_its_text_and_nothing_else(text):
     made = label([text])
     assert re.fullmatch(_LABEL, made)
     shown = html.unescape(re.sub(r"#(\d+);", r"&#\1;", made[1:-1])).removeprefix("\u200b")
-    assert shown == "".join(one if one.isprintable() else one.encode("unicode_escape").decode() for one in text)
+    assert shown == "".join(char if char.isprintable() else char.encode("unicode_escape").decode() for char in text)
 
 
 def filled(row: Row) -> list[tuple[float, float]]:
-    return [(float(one.x.rstrip("%")), float(one.width.rstrip("%"))) for one in row.pieces]
+    return [(float(piece.x.rstrip("%")), float(piece.width.rstrip("%"))) for piece in row.pieces]
 
 
-@pytest.mark.parametrize("name", [one for one in NAMES if one not in ("no-way", "what-runs")])
+@pytest.mark.parametrize("name", [name for name in NAMES if name not in ("no-way", "what-runs")])
 def test_the_picture_shows_the_deployments_that_were_judged(name):
     """Every row fills the picture without a gap, a node is drawn as out exactly where it is, and each issuer has the level it has."""
     path = planned(name).path
@@ -260,12 +267,12 @@ def test_the_picture_shows_the_deployments_that_were_judged(name):
         assert all(round(at + wide, 3) == after for (at, wide), (after, _) in pairwise(places))
     for row in drawn.rows:
         absent = [row.name in map(shown_name, step.out) for step in path.steps]
-        runs = sum(one and not before for before, one in pairwise([False, *absent]))
+        runs = sum(is_out and not before for before, is_out in pairwise([False, *absent]))
         assert sum(piece.shows == OUT for piece in row.pieces) == runs
     for row in drawn.levels:
         ats = (path.start, *(step.after for step in path.steps))
-        states = [state_at(one) for at in ats for one in at.standings if one.issuer == row.name]
-        assert [piece.shows for piece in row.pieces] == [one for before, one in pairwise(["", *states]) if one != before]
+        states = [state_at(standing) for at in ats for standing in at.standings if standing.issuer == row.name]
+        assert [piece.shows for piece in row.pieces] == [current for before, current in pairwise(["", *states]) if current != before]
 
 
 def shown_name(name: str) -> str:
@@ -274,7 +281,7 @@ def shown_name(name: str) -> str:
 
 def dated(path: Way, days: list[str | None]) -> Way:
     """Return a path on which each deployment, from the start on, is at the level until a day; `None`: nothing known ends it."""
-    then = tuple(one.requirement for one in path.steps[0].after.in_the_way[:1])
+    then = tuple(unmet.requirement for unmet in path.steps[0].after.in_the_way[:1])
     left = iter(days)
 
     def until(at: At) -> At:
@@ -282,7 +289,7 @@ def dated(path: Way, days: list[str | None]) -> Way:
         return at._replace(in_the_way=(), nobody_speaks=False, last=Last(day, then if day else ()))
 
     start = until(path.start)
-    stages = tuple(one._replace(steps=tuple(step._replace(after=until(step.after)) for step in one.steps)) for one in path.stages)
+    stages = tuple(stage._replace(steps=tuple(step._replace(after=until(step.after)) for step in stage.steps)) for stage in path.stages)
     return path._replace(start=start, stages=stages)
 
 
@@ -299,10 +306,10 @@ def test_who_keeps_the_deadlines_is_never_below_the_level(days):
     end = days[-1]
     for at, day in enumerate(days[:-1]):
         if day is not None and (end is None or day < end):
-            assert any(one.day <= day and one.step >= at + 1 for one in found)
-    for one in found:
-        assert days[one.step - 1] == one.day
-    assert all(one.day < other.day and one.step < other.step for one, other in pairwise(found))
+            assert any(deadline.day <= day and deadline.step >= at + 1 for deadline in found)
+    for deadline in found:
+        assert days[deadline.step - 1] == deadline.day
+    assert all(deadline.day < other.day and deadline.step < other.step for deadline, other in pairwise(found))
 
 
 def test_the_calendar_reads_back_to_the_deadlines():
@@ -314,16 +321,16 @@ def test_the_calendar_reads_back_to_the_deadlines():
     path = dated(before.path, ["2027-01-15", None, "2027-03-15", None, None, None, None, "2029-01-09"])
     with_days = before._replace(path=path)
     text = make.render(with_days, "ics")
-    events = [one for one in Calendar.from_ical(text).walk() if one.name == "VEVENT"]
+    events = [event for event in Calendar.from_ical(text).walk() if event.name == "VEVENT"]
 
-    assert [one["DTSTART"].dt.isoformat() for one in events] == [DAY, *(one.day for one in deadlines(path)), "2034-11-14"]
-    assert len({str(one["UID"]) for one in events}) == 4
-    assert all(str(one.step) in event["SUMMARY"] for one, event in zip(deadlines(path), events[1:], strict=False))
+    assert [event["DTSTART"].dt.isoformat() for event in events] == [DAY, *(deadline.day for deadline in deadlines(path)), "2034-11-14"]
+    assert len({str(event["UID"]) for event in events}) == 4
+    assert all(str(deadline.step) in event["SUMMARY"] for deadline, event in zip(deadlines(path), events[1:], strict=False))
     assert make.render(with_days, "ics") == text and "\r\n" in text
     for form in FORMS:
         assert "2027-03-15" in make.render(with_days, form, full=True)
     drawn = picture(path)
-    assert drawn is not None and [(one.day, one.step) for one in drawn.dues] == [("2027-01-15", 1), ("2027-03-15", 3)]
+    assert drawn is not None and [(due.day, due.step) for due in drawn.dues] == [("2027-01-15", 1), ("2027-03-15", 3)]
     assert "VJOURNAL" in rendered("no-way", "ics")
     Calendar.from_ical(rendered("hostile", "ics"))
 
@@ -382,9 +389,9 @@ def test_files_are_written_by_their_endings(capsys, monkeypatch, tmp_path):
         "--known",
         DAY,
     ]
-    assert main(["plan", *arguments, *(word for one in files for word in ("-o", one))]) == 0
+    assert main(["plan", *arguments, *(word for file in files for word in ("-o", file))]) == 0
     assert "Rollout order" in capsys.readouterr().out
-    begin = {one: (tmp_path / one).read_text().split()[0] for one in files}
+    begin = {file: (tmp_path / file).read_text().split()[0] for file in files}
     assert begin == {
         "a.txt": "warehouse-db",
         "a.json": "{",

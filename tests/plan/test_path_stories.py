@@ -33,7 +33,7 @@ loaded = lru_cache(load_packs)
 
 @lru_cache
 def packs_on(issuer: str, day: str) -> tuple[Compiled, ...]:
-    return tuple(prepare([one for one in loaded() if one.issuer == issuer], as_of=day, known=KNOWN))
+    return tuple(prepare([pack for pack in loaded() if pack.issuer == issuer], as_of=day, known=KNOWN))
 
 
 def story(name: str, day: str, *, issuer: str = "microsoft", level: Level = Level.FULL, keep: tuple[str, ...] = (), **want: str) -> Planned:
@@ -46,10 +46,10 @@ def story(name: str, day: str, *, issuer: str = "microsoft", level: Level = Leve
     )
     path = made.path
     for at in (path.start, *(step.after for step in path.steps)) if path is not None else ():
-        assert [(one.issuer, one.worst, one.best) for one in at.standings] == [
-            (one.issuer, one.worst, one.best) for one in judge(at.deployment, packs_on(issuer, day))
+        assert [(standing.issuer, standing.worst, standing.best) for standing in at.standings] == [
+            (verdict.issuer, verdict.worst, verdict.best) for verdict in judge(at.deployment, packs_on(issuer, day))
         ]
-        assert not at.met or all(one.worst is not None and one.worst >= level for one in at.standings)
+        assert not at.met or all(standing.worst is not None and standing.worst >= level for standing in at.standings)
     assert path is None or path.end.met
     return made
 
@@ -77,7 +77,7 @@ def test_exchange_2007_leaves_veritas_by_one_change_with_what_it_sets_anew():
     path = story("exchange-2007-off-veritas", "2008-09-01").path
     assert path is not None
     assert told(path) == [("whole", [("cluster.service", "mscs")])]
-    assert "kb810986.own-cluster-service" in {one.requirement.clause.id for one in path.start.in_the_way}
+    assert "kb810986.own-cluster-service" in {unmet.requirement.clause.id for unmet in path.start.in_the_way}
 
 
 def test_exchange_2016_comes_to_subscription_edition_on_windows_server_2025():
@@ -91,7 +91,7 @@ def test_exchange_2016_comes_to_subscription_edition_on_windows_server_2025():
     ).path
     assert path is not None
     assert path.below
-    assert all("exchange-matrix.windows" in {one.requirement.clause.id for one in step.after.in_the_way} for step in path.below)
+    assert all("exchange-matrix.windows" in {unmet.requirement.clause.id for unmet in step.after.in_the_way} for step in path.below)
     assert max(len(step.out) for step in path.steps) == 1
     assert path.beside is not None
     assert not path.beside.below
@@ -125,7 +125,7 @@ def test_where_nothing_that_can_be_changed_helps_there_is_no_path():
     """Parts that are not certified stay so, and Exchange 2007 on Windows Server 2008 has nowhere to go while its release is kept."""
     made = story("no-way-out", "2008-09-01", keep=("workload.release",))
     assert made.plan.ways == () and made.plan.proven and made.path is None
-    assert "kb943984.components-certified" in {one.requirement.clause.id for one in made.plan.core}
+    assert "kb943984.components-certified" in {blocker.requirement.clause.id for blocker in made.plan.core}
 
 
 def test_signed_drivers_are_followed_by_the_run_that_the_table_of_changes_asks_for():
@@ -142,6 +142,6 @@ def test_signed_drivers_are_followed_by_the_run_that_the_table_of_changes_asks_f
     path = path_to(space, {("nodes.storage_drivers_signed", name): True for name in ("A", "B")})
 
     asks = "validate-hardware.changes-validated"
-    after = [(step.kind, asks in {one.requirement.clause.id for one in step.after.in_the_way}) for step in path.steps]
+    after = [(step.kind, asks in {unmet.requirement.clause.id for unmet in step.after.in_the_way}) for step in path.steps]
     assert after[-1] == ("validate", False)
     assert {asked for kind, asked in after if kind == "back"} == {True}

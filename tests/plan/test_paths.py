@@ -68,29 +68,31 @@ def in_the_way(space: SearchSpace, deployment):
     for compiled in space.ground.packs:
         outcomes, _ = judge_by_reference(compiled.pack, deployment)
         speaks = speaks or outcomes.applies
-        for one, code in zip(compiled.pack.clauses, outcomes.outcomes, strict=True):
-            if one.kind == "requirement" and compiled.pack.tier(one.caps).level < space.ground.level:
-                found |= {(one.id, code == FALSE)} if code in (FALSE, UNKNOWN) else set()
-                harmless |= {(one.id, False)} if code == UNKNOWN_BUT_HARMLESS else set()
+        for written, code in zip(compiled.pack.clauses, outcomes.outcomes, strict=True):
+            if written.kind == "requirement" and compiled.pack.tier(written.caps).level < space.ground.level:
+                found |= {(written.id, code == FALSE)} if code in (FALSE, UNKNOWN) else set()
+                harmless |= {(written.id, False)} if code == UNKNOWN_BUT_HARMLESS else set()
     return found if speaks else found | harmless, not speaks
 
 
 def check(space, path, choice, out_at_once=1):
     for at, out in ((path.start, ()), *((step.after, step.out) for step in path.steps)):
         found = [
-            Verdict(one.pack.issuer, at.deployment, [(one, *judge_by_reference(one.pack, at.deployment))]) for one in space.ground.packs
+            Verdict(pack.pack.issuer, at.deployment, [(pack, *judge_by_reference(pack.pack, at.deployment))]) for pack in space.ground.packs
         ]
-        assert [(one.issuer, one.worst, one.best) for one in at.standings] == [(one.issuer, one.worst, one.best) for one in found]
-        told = {(one.requirement.clause.id, one.fails) for one in at.in_the_way}
+        assert [(standing.issuer, standing.worst, standing.best) for standing in at.standings] == [
+            (verdict.issuer, verdict.worst, verdict.best) for verdict in found
+        ]
+        told = {(unmet.requirement.clause.id, unmet.fails) for unmet in at.in_the_way}
         assert (told, at.nobody_speaks) == in_the_way(space, at.deployment)
-        names = [one.name for one in space.deployment.listing("nodes").items if one.name not in out]
-        assert [one.name for one in at.deployment.listing("nodes").items] == names
+        names = [item.name for item in space.deployment.listing("nodes").items if item.name not in out]
+        assert [item.name for item in at.deployment.listing("nodes").items] == names
         assert len(out) <= out_at_once
     assert path.cost.below == len(path.below)
     assert path.cost.steps == len(path.steps)
     if not path.blocked:
         end = path.end.deployment
-        own = {(field, one.name): value for one in end.listing("nodes").items for field, value in one.values.items()}
+        own = {(field, item.name): value for item in end.listing("nodes").items for field, value in item.values.items()}
         held = own | {(field, None): value for field, value in end.values.items()}
         assert {slot: held[slot] for slot in choice} == choice
 
@@ -102,10 +104,10 @@ def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
     space, choice = drawn
     path = path_to(space, choice)
     check(space, path, choice)
-    for step, before in zip(path.steps, (path.start, *(one.after for one in path.steps)), strict=False):
-        named = set(step.nodes) or {one.name for one in step.after.deployment.listing("nodes").items}
+    for step, before in zip(path.steps, (path.start, *(step.after for step in path.steps)), strict=False):
+        named = set(step.nodes) or {item.name for item in step.after.deployment.listing("nodes").items}
         for item in step.after.deployment.listing("nodes").items:
-            same = next((one for one in before.deployment.listing("nodes").items if one.name == item.name), None)
+            same = next((earlier for earlier in before.deployment.listing("nodes").items if earlier.name == item.name), None)
             assert item.name in named or same is None or same.values == item.values
 
 
@@ -117,10 +119,10 @@ def test_a_broken_rule_is_on_no_path(drawn):
     works, path = Works(space, choice), path_to(space, choice)
     for step in path.steps:
         made = step.after.deployment
-        listings = {name: (tuple(one.values for one in found.items), found.complete) for name, found in made.listings.items()}
+        listings = {name: (tuple(item.values for item in found.items), found.complete) for name, found in made.listings.items()}
         assert not works.rules & set(space.in_the_way(made.values, listings))
     assert path.blocked or path.stages or path.end == path.start
-    assert all(one.rule.number in works.rules and one.by for one in path.blocked)
+    assert all(block.rule.number in works.rules and block.by for block in path.blocked)
 
 
 @pytest.mark.parametrize(("nodes", "cases"), [(2, 40), (3, 15), (4, 12)])
@@ -155,12 +157,12 @@ def _dag(releases: list[str], **whole):
         return Item(f"n{number}", own, values_of(own))
 
     facts = {field.replace("_", ".", 1): Known(value, (SOURCE,)) for field, value in whole.items()}
-    listings = {"nodes": Listing(tuple(node(*one) for one in enumerate(releases)), True), "changes": Listing((), True)}
+    listings = {"nodes": Listing(tuple(node(*pair) for pair in enumerate(releases)), True), "changes": Listing((), True)}
     return deployment_of("made up", facts, listings)
 
 
 def _ground(*conditions, rules=(), caps="worst"):
-    clauses = tuple(clause(number, "requirement", Always(Truth.TRUE), one, caps) for number, one in enumerate(conditions))
+    clauses = tuple(clause(number, "requirement", Always(Truth.TRUE), condition, caps) for number, condition in enumerate(conditions))
     return Requirements([compile_pack(Pack("p", "issuer", "", "1", TIERS, (DOCUMENT,), clauses))], Level.FULL, (), rules)
 
 
@@ -174,7 +176,7 @@ def test_where_no_order_stays_at_the_level_the_path_says_where_it_is_below_and_b
 
     assert [(step.kind, step.after.met) for step in path.steps] == [
         ("out", True), ("back", False), ("out", False), ("back", False), ("out", True), ("back", True)]  # fmt: skip
-    assert {one.requirement.clause.id for step in path.below for one in step.after.in_the_way} == {"d1.c0"}
+    assert {unmet.requirement.clause.id for step in path.below for unmet in step.after.in_the_way} == {"d1.c0"}
     assert path.beside is not None
     assert [(stage.kind, stage.steps[0].after.met) for stage in path.beside.stages] == [("together", True)]
 
@@ -199,7 +201,7 @@ def test_no_way_at_all_names_the_rule_and_the_work():
     path = path_to(space, {("workload.release", None): "2019"})
 
     assert path.stages == ()
-    assert [(one.rule.clause.id, one.by) for one in path.blocked] == [("never", (("workload.release", "2019"),))]
+    assert [(block.rule.clause.id, block.by) for block in path.blocked] == [("never", (("workload.release", "2019"),))]
 
 
 def test_changes_that_a_rule_keeps_together_are_one_step():
@@ -218,7 +220,7 @@ VALIDATED = Every("changes", Any((Not(Is("changes.change", ("kernel-drivers-chan
 
 
 def test_a_change_that_must_be_validated_is_followed_by_a_run_before_the_deployment_is_at_the_level_again():
-    """After each node the support level is below the level until the run that the clause asks for, and the change stands in the deployment."""
+    """After each node the deployment is below the level until the required validation run, and the change is recorded."""
     recorded = Move("nodes.os.release", "hard", records="kernel-drivers-changed")
     moves = {**MODEL.moves, RUN: Move(RUN, "run", to=("full-run",)), "nodes.os.release": recorded}
     space = SearchSpace(_ground(VALIDATED), _dag([OLD] * 3), MODEL._replace(moves=moves))
@@ -264,7 +266,7 @@ def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_find
 
     assume(met(as_of))
     ground = Requirements([compile_pack(select(pack, (), as_of, known))], Level.FULL)
-    later = sorted(day for one in DAYS for days in (-1, 0, 1) for day in [day_from(one, days)] if day > as_of)
+    later = sorted(day for base in DAYS for days in (-1, 0, 1) for day in [day_from(base, days)] if day > as_of)
     first = next((day for day in later if not met(day)), None)
 
     assert Days(ground, [pack], as_of, known).last(deployment).day == (day_from(first, -1) if first is not None else None)
@@ -283,7 +285,7 @@ def test_a_model_says_where_a_key_about_paths_is_wrong():
     tree, _ = read_marked(text.replace("\n        ", "\n"), "sample.yaml")
     parse_changing(tree, EMPTY, problems)
 
-    assert sorted((one.place.line, one.message) for one in problems) == [
+    assert sorted((problem.place.line, problem.message) for problem in problems) == [
         (3, "`takes_node_out` must be true or false"),
         (5, "unknown change `kernel-driver-changed`"),
         (6, "unknown field `nodes.os.relase`"),

@@ -110,9 +110,9 @@ class Writer:
             return self.scalar(tree)
         begin, end = "{}" if isinstance(tree, dict) else "[]"
         parts = (
-            [f"{key}: {self.flow(one, indent + 2)}" for key, one in tree.items()]
+            [f"{key}: {self.flow(child, indent + 2)}" for key, child in tree.items()]
             if end == "}"
-            else [self.flow(one, indent + 2) for one in tree]
+            else [self.flow(child, indent + 2) for child in tree]
         )
         if parts and self.often():
             gap = "\n" + " " * (indent + 2)
@@ -125,34 +125,34 @@ class Writer:
         return begin + blank + f",{blank or ' '}".join(parts) + blank + end
 
     def block(self, tree: dict, indent: int) -> None:
-        for key, one in tree.items():
-            if isinstance(one, dict) and one and not self.often():
-                if self.often() and not any(isinstance(two, dict) for two in one.values()):
-                    for name, two in one.items():
+        for key, child in tree.items():
+            if isinstance(child, dict) and child and not self.often():
+                if self.often() and not any(isinstance(two, dict) for two in child.values()):
+                    for name, two in child.items():
                         self.line(f"{key}.{name}: {self.scalar(two)}", indent)
                 else:
                     self.line(f"{key}:", indent)
-                    self.block(one, indent + self.draw(st.sampled_from([1, 2, 4])))
-            elif isinstance(one, str) and re.fullmatch(r"[A-Za-z]\w*", one) and key == "hba" and self.often(1):
+                    self.block(child, indent + self.draw(st.sampled_from([1, 2, 4])))
+            elif isinstance(child, str) and re.fullmatch(r"[A-Za-z]\w*", child) and key == "hba" and self.often(1):
                 self.line(f"{key}: {self.draw(st.sampled_from(['>-', '|', '|+']))}", indent)
-                self.lines += [" " * (indent + 3) + one, ""]
-            elif isinstance(one, list) and one and not self.often():
+                self.lines += [" " * (indent + 3) + child, ""]
+            elif isinstance(child, list) and child and not self.often():
                 self.line(f"{key}:", indent)
-                self.items(key, one, indent + self.draw(st.sampled_from([0, 2, 3])))
+                self.items(key, child, indent + self.draw(st.sampled_from([0, 2, 3])))
             else:
-                text = self.flow(one, indent)
+                text = self.flow(child, indent)
                 self.lines += (
                     [f"{' ' * indent}{key}: {text}{self.note('  ')}"] if "\n" not in text else f"{' ' * indent}{key}: {text}".split("\n")
                 )
 
     def items(self, key: str, many: list, indent: int) -> None:
-        for one in many:
-            if self.often() or not one:
-                self.lines += f"{' ' * indent}- {self.flow(one, indent + 2)}".split("\n")
+        for child in many:
+            if self.often() or not child:
+                self.lines += f"{' ' * indent}- {self.flow(child, indent + 2)}".split("\n")
                 continue
             start = len(self.lines)
             gap = self.draw(st.sampled_from([1, 3]))
-            self.block(one, indent + 1 + gap)
+            self.block(child, indent + 1 + gap)
             first = next(
                 number for number in range(start, len(self.lines)) if self.lines[number].strip() and self.lines[number].strip()[0] != "#"
             )
@@ -215,9 +215,9 @@ def observations(text: str) -> list[Observation | Listed]:
 def changes_of(draw, text: str) -> list[Change]:
     """Draw changes that fit a file."""
     names: dict[str, list[str]] = {listing: [] for listing in OF_ITEMS}
-    for one in observations(text):
-        if isinstance(one, Observation) and one.item is not None and one.field in names:
-            names[one.field].append(one.item)
+    for observation in observations(text):
+        if isinstance(observation, Observation) and observation.item is not None and observation.field in names:
+            names[observation.field].append(observation.item)
     made = {field: Change(field, None, draw(values(field))) for field in draw(st.lists(st.sampled_from(WHOLE), unique=True, max_size=3))}
     for listing, fields in OF_ITEMS.items():
         kept = []
@@ -238,22 +238,22 @@ def changes_of(draw, text: str) -> list[Change]:
 def changed(old: list[Observation | Listed], changes: list[Change]) -> list[Observation | Listed]:
     """Return what would have been read, had the changes been made: said of observations, without any text."""
     made = list(old)
-    for one in sorted(changes, key=lambda change: (change.value is REMOVED, change.value is not ADDED)):
-        listing = one.field.partition(".")[0]
-        key = item_key(listing, one.item) if one.item is not None else None
+    for change in sorted(changes, key=lambda change: (change.value is REMOVED, change.value is not ADDED)):
+        listing = change.field.partition(".")[0]
+        key = item_key(listing, change.item) if change.item is not None else None
         for number, two in reversed(list(enumerate(made))):
             if isinstance(two, Listed):
-                if two.listing == one.field and one.value is REMOVED:
+                if two.listing == change.field and change.value is REMOVED:
                     made[number] = two._replace(names=tuple(name for name in two.names if item_key(listing, name) != key))
-                elif two.listing == one.field and one.value is ADDED:
-                    made[number] = two._replace(names=(*two.names, one.item))
+                elif two.listing == change.field and change.value is ADDED:
+                    made[number] = two._replace(names=(*two.names, change.item))
             elif (None if two.item is None else item_key(listing, two.item)) == key and (
-                two.field.partition(".")[0] == one.field if one.value is REMOVED else two.field == one.field
+                two.field.partition(".")[0] == change.field if change.value is REMOVED else two.field == change.field
             ):
                 del made[number]
-        if one.value is not REMOVED:
-            value = one.item if one.value is ADDED else one.value
-            made.append(Observation(one.field, value, Source("d.yaml"), one.item))
+        if change.value is not REMOVED:
+            value = change.item if change.value is ADDED else change.value
+            made.append(Observation(change.field, value, Source("d.yaml"), change.item))
     return made
 
 
@@ -289,10 +289,10 @@ def test_the_new_text_reads_as_the_old_deployment_with_the_changes(data):
     assert new.startswith("\ufeff") == text.startswith("\ufeff")
     if text.startswith('{"'):
         json.loads(new)
-    again = [one for one in changes if not isinstance(one.value, Act)]
-    if all(one.value is not REMOVED for one in changes):
+    again = [change for change in changes if not isinstance(change.value, Act)]
+    if all(change.value is not REMOVED for change in changes):
         # A field costs the line it stands on (three where it is a block), an insertion a comma, or a last line its missing end.
-        assert lines_lost(text, new) <= 1 + sum(3 if one.field == "nodes.hba" else 1 for one in changes)
+        assert lines_lost(text, new) <= 1 + sum(3 if change.field == "nodes.hba" else 1 for change in changes)
         assert text.endswith("\n") == new.endswith("\n")
         assert rewritten(new, "d.yaml", again) == new
 
@@ -370,7 +370,7 @@ def test_a_group_that_was_none_is_written_out():
     assert new.startswith("cluster.witness:  # c\n")
     with pytest.raises(DeploymentFileError, match=r"none` for `workload.service_pack` means 0"):
         rewritten("workload: none", "d.yaml", [Change("workload.product", None, "exchange-server")])
-    counted = [Change(f"cluster.{one}", None, 0) for one in ("quorum_devices", "sbd_devices")]
+    counted = [Change(f"cluster.{name}", None, 0) for name in ("quorum_devices", "sbd_devices")]
     also = [Change("cluster.service", None, "mscs"), *counted]
     assert plain(observations(rewritten("cluster: none", "d.yaml", also))) == plain(changed(observations("cluster: none"), also))
 
@@ -395,7 +395,7 @@ def test_json_stays_json_with_its_indentation():
         ("a: b", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("- a", Change("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("cluster: {service: mscs, service: mscs}", Change("cluster.version", None, "5.2"), "d.yaml:1:26: key `service` is written twice"),
-        ("cluster: {service: mscs}\ncluster.service: x", Change("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is set twice"),
+        ("cluster: {service: mscs}\ncluster.service: x", Change("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is set twice",),
         ("cluster: {service: [mscs]}", Change("cluster.service", None, ABSENT), "d.yaml:1:20: `cluster.service` takes one value"),
         ("nodes: [{name: A}]", Change("nodes.virtual", "B", True), "d.yaml:1:8: `B` is not in `nodes`"),
         ("deployment: a", Change("nodes.virtual", "B", True), "d.yaml: `B` is not in `nodes`"),
@@ -478,7 +478,7 @@ def test_saving_keeps_the_mode_and_the_link(file):
     assert link.is_symlink()
     assert file.read_bytes().decode() == made.new == made.old.replace("'mscs'", "'veritas-cluster-server'")
     assert file.stat().st_mode & 0o777 == 0o640
-    assert sorted(one.name for one in file.parent.iterdir()) == ["d.yaml", "link.yaml"]
+    assert sorted(path.name for path in file.parent.iterdir()) == ["d.yaml", "link.yaml"]
 
 
 def test_a_file_that_somebody_changed_meanwhile_is_not_written(file):

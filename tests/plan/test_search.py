@@ -29,10 +29,10 @@ def resetters(space, slot):
         return []
     found = []
     for move in space.model.moves.values():
-        for one in space.slots_of([move.field]) if field in move.resets and move.field in space.ground.fields else ():
+        for source in space.slots_of([move.field]) if field in move.resets and move.field in space.ground.fields else ():
             together = FIELDS[move.field].listing == FIELDS[field].listing
-            if (one[1] == owner or not together) and (space.held_now(one) is not None or space.certain) and space.options(one):
-                found.append(one)
+            if (source[1] == owner or not together) and (space.held_now(source) is not None or space.certain) and space.options(source):
+                found.append(source)
     return found
 
 
@@ -43,17 +43,17 @@ class Everything:
         self.space, self.planner = space, Planner(space)
         slots = slots_of(space)
         self.resetters = {slot: resetters(space, slot) for slot in slots}
-        ways = [[(slot, None), *((slot, one.value) for one in self.both(slot))] for slot in slots]
+        ways = [[(slot, None), *((slot, option.value) for option in self.both(slot))] for slot in slots]
         self.choices = []
-        for one in product(*ways):
-            choice = {slot: value for slot, value in one if value is not None}
+        for picked in product(*ways):
+            choice = {slot: value for slot, value in picked if value is not None}
             cost = self.cost(choice)
             if cost is not None:
                 self.choices.append((cost, choice, frozenset(self.planner.in_the_way_of(choice))))
 
     def both(self, slot):
         again = self.space.options(slot, True) if self.resetters[slot] else ()
-        return {one.value: one for one in (*self.space.options(slot), *again)}.values()
+        return {option.value: option for option in (*self.space.options(slot), *again)}.values()
 
     def own(self, choice, slot):
         """Whether the slot's own work is done: it changes, and no other work sets it anew."""
@@ -66,7 +66,7 @@ class Everything:
         """What a choice costs, `None` where a slot cannot become that."""
         total = 0
         for slot, value in choice.items():
-            options = {one.value: one.cost for one in self.space.options(slot, self.anew(choice, slot))}
+            options = {option.value: option.cost for option in self.space.options(slot, self.anew(choice, slot))}
             if value not in options:
                 return None
             total += options[value]
@@ -82,7 +82,7 @@ class Everything:
         to_hit = {left for cost, _, left in self.choices if cost < self.cheapest and NOBODY_SPEAKS not in left}
         numbers = sorted(set(chain.from_iterable(to_hit)))
         for size in range(len(numbers) + 1):
-            found = [one for one in combinations(numbers, size) if all(not left.isdisjoint(one) for left in to_hit)]
+            found = [combination for combination in combinations(numbers, size) if all(not left.isdisjoint(combination) for left in to_hit)]
             if found:
                 return found
         raise AssertionError("a cheaper choice has nothing in its way")
@@ -92,16 +92,18 @@ def at_the_level(space, deployment):
     """Whether the reference evaluator puts every issuer that counts at the level, and whoever must speak does."""
     ground, ends = space.ground, {}
     for issuer in ground.issuers:
-        judged = [one.pack for one in ground.packs if one.pack.issuer == issuer]
+        judged = [pack.pack for pack in ground.packs if pack.pack.issuer == issuer]
         ends[issuer] = merged_ends([(pack, judge_by_reference(pack, deployment)[0]) for pack in judged])
     speaking = [issuer for issuer, end in ends.items() if end is not None and end[2]]
-    enough = all(one in speaking for one in ground.named) if ground.named else bool(speaking)
+    enough = all(issuer in speaking for issuer in ground.named) if ground.named else bool(speaking)
     return enough and all(end is None or end[1].level >= ground.level for end in ends.values())
 
 
 def broken_rules(space, deployment):
     return {
-        rule.id for rule in space.model.rules if [evaluate(one, deployment, {}).truth for one in rule[1:3]] == [Truth.TRUE, Truth.FALSE]
+        rule.id
+        for rule in space.model.rules
+        if [evaluate(condition, deployment, {}).truth for condition in rule[1:3]] == [Truth.TRUE, Truth.FALSE]
     }
 
 
@@ -161,9 +163,9 @@ def test_the_others_are_all_plans_of_the_least_cost(everything, way):
             continue
         first = every.planner.cheapest()
         more, all_told = way(every.planner, first, 100)
-        works = [work_of(every.planner, one) for one in (first.choice, *more)]
+        works = [work_of(every.planner, choice) for choice in (first.choice, *more)]
         every_work = {work_of(every.planner, choice) for cost, choice, left in every.choices if cost == every.cheapest and not left}
-        needed = {one for one in every_work if not any(other < one for other in every_work)}
+        needed = {tasks for tasks in every_work if not any(other < tasks for other in every_work)}
         assert all_told, seed
         assert len(works) == len(set(works)), seed
         assert needed <= set(works) <= every_work, seed

@@ -48,7 +48,7 @@ def last_of(release_field: str, field: str, release: str) -> int | None:
     """The last service pack of a release by life cycles, 0 where it has none by definition, `None` where no document names one."""
     followed = derive(with_pair(release_field, release))
     items = (followed, *followed.listing("nodes").items)
-    if any(one.values.get(field) == 0 for one in items):
+    if any(item.values.get(field) == 0 for item in items):
         return 0
     listed = [number for number in NUMBERS if exists(release, field, number)]
     return max(listed) if listed and max(listed) < max(NUMBERS) else None

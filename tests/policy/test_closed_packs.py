@@ -65,15 +65,17 @@ def pack(tmp_path, cache) -> Iterator[Path]:
 def test_a_pack_that_ships_is_closed_only_where_it_says_nothing(cache):
     """Of the deployments of all stories and all examples, a pack is closed for those to which no clause of it applies, and for no other."""
     asked = [read_evidence([path]).deployment for path in STORIES]
-    asked += [checking.example_deployment(one) for pack in shipped_packs() for clause in pack.clauses for one in clause.examples[:1]]
-    facts = [(one.values, listings_of(one)) for one in asked]
+    asked += [
+        checking.example_deployment(example) for pack in shipped_packs() for clause in pack.clauses for example in clause.examples[:1]
+    ]
+    facts = [(deployment.values, listings_of(deployment)) for deployment in asked]
     packs = compiled_packs(question(cache))
-    heads = heads_of([one.pack for one in packs])
+    heads = heads_of([pack.pack for pack in packs])
     # Its clauses apply by a table alone, which a head leaves out.
-    assert [one.pack.id for one in heads.heads if one.questions is None] == ["microsoft-lifecycle"]
-    for number, one in enumerate(facts):
-        for compiled, head, silent in zip(packs, heads.heads, heads.silent(*one), strict=True):
-            nothing = head.questions is not None and set(compiled.run(*one).outcomes) == {NOT_APPLICABLE}
+    assert [head.pack.id for head in heads.heads if head.questions is None] == ["microsoft-lifecycle"]
+    for number, fact in enumerate(facts):
+        for compiled, head, silent in zip(packs, heads.heads, heads.silent(*fact), strict=True):
+            nothing = head.questions is not None and set(compiled.run(*fact).outcomes) == {NOT_APPLICABLE}
             # Its tables keep clauses out where the head, which leaves them out, cannot.
             assert silent == nothing or (nothing and compiled.pack.id == "red-hat-rhel-minor-releases"), compiled.pack.id
             if silent and number < len(STORIES):
@@ -90,7 +92,7 @@ def test_every_format_has_the_same_bytes_however_packs_are_opened(cache, story, 
         late = checking.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
     reading = read_evidence(evidence)
     packs = compiled_packs(question(cache))
-    standings = status_of(reading.waivers, [one.pack for one in packs], reading.deployment.name, Question(as_of=DAYS[0], known=DAYS[1]))
+    standings = status_of(reading.waivers, [pack.pack for pack in packs], reading.deployment.name, Question(as_of=DAYS[0], known=DAYS[1]))
     plain = Judgement(reading.deployment, judge(reading.deployment, packs, standings), *DAYS, reading.read, reading.unread, standings)
     plain = plain._replace(answer=answer_of(plain))
 
@@ -110,7 +112,7 @@ def test_where_every_pack_is_silent_the_text_says_why(cache, tmp_path):
     plain = checking.judge_prepared(checking.prepared([file], question(cache)), question(cache))
     assert not any(verdict.applies for verdict in late.verdicts) and any(verdict.skipped_packs for verdict in late.verdicts)
     assert checking.render(late, "text") == checking.render(plain, "text")
-    by_issuer = [checking.render(one._replace(answer=None), "text") for one in (late, plain)]
+    by_issuer = [checking.render(judgement._replace(answer=None), "text") for judgement in (late, plain)]
     assert by_issuer[0] == by_issuer[1]
     assert "because of" in by_issuer[0]
 
@@ -150,7 +152,9 @@ def test_what_is_set_aside_and_asked_for_by_name_is_the_same_from_the_cache(cach
     )
 
     asked = [compiled_packs(question(cache, pack)._replace(documents=("VENDOR1",)), silent) for _ in range(2)]
-    assert [[(one.pack.id, one.pack.clauses) for one in found] for found in asked] == [[(made.pack.id, made.pack.clauses)]] * 2
+    assert [[(compiled.pack.id, compiled.pack.clauses) for compiled in found] for found in asked] == [
+        [(made.pack.id, made.pack.clauses)]
+    ] * 2
 
 
 def test_a_pack_that_changes_while_it_is_read_is_read_again(cache, pack, monkeypatch):

@@ -23,8 +23,8 @@ def test_a_pack_is_another_only_on_the_days_of_its_calendar(pack, as_of, known, 
     calendar = calendar_of(pack)
     if calendar.period(as_of, known) != calendar.period(other_as_of, other_known):
         return
-    one, other = select(pack, (), as_of, known), select(pack, (), other_as_of, other_known)
-    assert (one.clauses, one.matrices) == (other.clauses, other.matrices)
+    first, other = select(pack, (), as_of, known), select(pack, (), other_as_of, other_known)
+    assert (first.clauses, first.matrices) == (other.clauses, other.matrices)
 
 
 @given(dated_packs(), NEAR, NEAR)

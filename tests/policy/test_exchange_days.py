@@ -57,7 +57,7 @@ def test_the_ordinary_update_is_the_latest_of_the_day(release, windows, day, upd
     """Where nobody names an update, the answer takes the latest that was out on the day judged, and says so."""
     assumed = answer({"release": release}, windows, day=day).assumed
 
-    assert [one.value for one in assumed if "workload.cumulative_update" in one.fields] == [update]
+    assert [assumption.value for assumption in assumed if "workload.cumulative_update" in assumption.fields] == [update]
 
 
 @pytest.mark.parametrize(
@@ -68,14 +68,14 @@ def test_a_life_cycle_that_is_not_published_yet_is_no_yes_and_no_end(release, wi
     """By what was known before a release came out, a later day with it is neither supported nor past an end."""
     found = answer({"release": release}, windows, day="2025-09-01", known=known)
 
-    assert found.status != "supported" and not any("ended" in one.text for one in found.findings)
+    assert found.status != "supported" and not any("ended" in finding.text for finding in found.findings)
 
 
 def test_paid_updates_are_told_while_they_are_sold():
     """The way out of an ended Exchange names Extended Security Updates on the days of their periods, and on no other."""
     fixes = [answer({"release": "2019"}, "2022", day=day).findings[0].fix or "" for day in ("2026-02-01", "2026-04-20", "2026-11-01")]
 
-    assert ["Extended Security Updates" in one for one in fixes] == [True, False, False]
+    assert ["Extended Security Updates" in fix for fix in fixes] == [True, False, False]
 
 
 @pytest.mark.parametrize(
@@ -114,4 +114,4 @@ def test_a_witness_outside_any_domain_is_outside_the_forest():
     facts = {"workload": {"product": "exchange-server", "release": "subscription-edition"}, "cluster": cluster, "nodes": nodes}
     found = ADVISOR.check(facts, as_of="2026-12-25", known="2026-12-25").answer
 
-    assert [one.clause for one in found.findings] == ["exchange-manage-dags.witness-in-same-forest"]
+    assert [finding.clause for finding in found.findings] == ["exchange-manage-dags.witness-in-same-forest"]

@@ -143,14 +143,14 @@ CELLS = list(cells())
 
 @pytest.mark.parametrize(
     ("clause", "column", "rest", "mark"),
-    [(one, column, rest, mark) for one, column, rest, _, mark in CELLS],
+    [(name, column, rest, mark) for name, column, rest, _, mark in CELLS],
     ids=["-".join((a, b, d)) for a, b, _, d, _ in CELLS],
 )
 def test_every_cell_of_the_printed_tables_comes_out_as_printed(clause, column, rest, mark):
     """What a page marks as supported holds and everything else fails, cell by cell; what was not read is neither."""
     tree, problems = read_marked(f"{{{workload(column)}, {rest}}}", "cell")
     assert problems == []
-    written = next(one for one in PACK.clauses if one.id == clause)
+    written = next(candidate for candidate in PACK.clauses if candidate.id == clause)
 
     outcome = outcome_of(written, example_deployment(Example("holds", tree, Place("cell"))), PACK.matrices)
 
@@ -168,7 +168,7 @@ def test_the_later_revision_prevails_once_it_is_known():
 
     def outcomes(known: str) -> dict[str, int]:
         pack = select(PACK, known=known)
-        asked = (one for one in pack.clauses if one.kind == "requirement" and one.id.endswith(".directory-servers"))
+        asked = (clause for clause in pack.clauses if clause.kind == "requirement" and clause.id.endswith(".directory-servers"))
         return {clause.id: outcome_of(clause, deployment, pack.matrices) for clause in asked}
 
     assert outcomes("2023-06-01") == {"exchange-matrix-2022.directory-servers": FAILS}
@@ -184,6 +184,6 @@ def test_the_reversal_of_may_2011(known, outcome):
         "cell",
     )
     pack = select(PACK, known=known)
-    clause = next(one for one in pack.clauses if one.id == "exchange-2010-virtualization.no-host-clustering")
+    clause = next(clause for clause in pack.clauses if clause.id == "exchange-2010-virtualization.no-host-clustering")
 
     assert outcome_of(clause, example_deployment(Example("holds", tree, Place("cell"))), pack.matrices) == outcome

@@ -18,7 +18,7 @@ from supportable.verdict.judge import judge
 
 PACKS = [pack for pack in shipped_packs() if pack.id.startswith(("microsoft-exchange-", "microsoft-lifecycle"))]
 ENDS = next(matrix for pack in PACKS for matrix in pack.matrices if matrix.id == "microsoft-lifecycle-data.exchange")
-WINDOWS = [one for one in FIELDS["nodes.os.release"].values if str(one).startswith("windows")]
+WINDOWS = [release for release in FIELDS["nodes.os.release"].values if str(release).startswith("windows")]
 LAST_UPDATE = {"2013": 23, "2016": 23, "2019": 15}
 
 
@@ -43,7 +43,9 @@ def test_each_version_in_support_has_a_cluster_that_nothing_rules_out(row):
 
     def failed(windows: str, edition: str) -> list[str]:
         verdicts = judge(cluster(release, service_pack, windows, edition), compiled)
-        return [one.clause.id for verdict in verdicts for one in verdict.findings if one.outcome == "false" and one.clause.caps]
+        return [
+            finding.clause.id for verdict in verdicts for finding in verdict.findings if finding.outcome == "false" and finding.clause.caps
+        ]
 
     tried = {(windows, edition): failed(str(windows), edition) for windows in WINDOWS for edition in ("enterprise", "datacenter")}
 

@@ -30,7 +30,7 @@ def cluster(product: str, releases: tuple[str, str], of_cluster: str = "", of_no
 
 
 @pytest.mark.parametrize("release", CLUSTERED)
-@pytest.mark.parametrize("product", [one for one in PRODUCTS if one not in OWN_DOCUMENTS])
+@pytest.mark.parametrize("product", [product for product in PRODUCTS if product not in OWN_DOCUMENTS])
 def test_no_workload_is_left_without_documents(product, release):
     """Whatever runs on a Windows cluster, a clause asks about its hardware and one about the role of its nodes in the domain."""
     asked = [READS[name] for name in requirements(PACK, cluster(product, (release, release)))]
@@ -69,7 +69,7 @@ def test_two_releases_in_one_cluster_are_a_step_of_an_upgrade_or_refused(release
     assert fails("operating-system") is not neighbours
 
 
-@pytest.mark.parametrize("product", [one for one in PRODUCTS if one != "exchange-server"])
+@pytest.mark.parametrize("product", [product for product in PRODUCTS if product != "exchange-server"])
 def test_no_workload_passes_without_a_domain_that_the_page_does_not_name(product):
     """In a cluster without Active Directory only what the vendor names is supported; everything else fails or stays open."""
     found = requirements(PACK, cluster(product, (WINDOWS[-1],) * 2, of_nodes=", domain_role: stand-alone-server"))
@@ -95,7 +95,9 @@ def test_pages_that_disagree_are_shown_with_the_rule_that_chose(asked, prevailin
     """Where two pages of a vendor disagree about a cluster, its verdict names the one that prevails, and by which rule."""
     verdicts = ADVISOR.ask(asked, as_of="2026-12-18").judgement.verdicts
 
-    assert [(one.prevailing.id, one.rule) for verdict in verdicts for one in verdict.contradictions] == [(prevailing, rule)]
+    assert [(contradiction.prevailing.id, contradiction.rule) for verdict in verdicts for contradiction in verdict.contradictions] == [
+        (prevailing, rule)
+    ]
 
 
 @pytest.mark.parametrize("release", WINDOWS[WINDOWS.index("windows-server-2012") :])

@@ -44,7 +44,7 @@ def verdict(release: str, nodes: int = 2, node: dict[str, str] | None = None, **
     tree, problems = read_marked(text.encode(), "short.yaml")
     assert problems == []
     found = judge(example_deployment(Example("holds", tree, Place("short.yaml"))), PACKS)
-    return next(one for one in found if one.issuer == ("red-hat" if release in RHEL else "suse"))
+    return next(verdict for verdict in found if verdict.issuer == ("red-hat" if release in RHEL else "suse"))
 
 
 def levels(found: Verdict) -> tuple[str, str]:
@@ -151,4 +151,4 @@ def test_an_option_that_suse_rules_out_is_found_in_the_configuration(tmp_path, o
     )
     (tmp_path / "deployment.yaml").write_text("os: SLES 15 SP7\nnodes: [a, b]\n")
 
-    assert [one.clause for one in answer_of(check([tmp_path], as_of=DAY, known=DAY, cache=tmp_path.parent)).findings] == [clause]
+    assert [finding.clause for finding in answer_of(check([tmp_path], as_of=DAY, known=DAY, cache=tmp_path.parent)).findings] == [clause]

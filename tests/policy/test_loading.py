@@ -82,7 +82,7 @@ def test_a_pack_without_mistakes_loads():
 def test_a_mistake_is_named_with_its_place(old, new, line, part):
     """Each mistake in a clause is told with file and line, and what to do."""
     assert old in CLAUSE
-    found = [one for one in problems(CLAUSE.replace(old, new, 1)) if part in one]
+    found = [problem for problem in problems(CLAUSE.replace(old, new, 1)) if part in problem]
 
     assert found and found[0].startswith(f"sample/clauses/d1.yaml:{line}:")
     assert "\nhint: " in found[0]
@@ -103,7 +103,7 @@ def test_an_example_that_fails_is_asked_for_where_a_table_can_rule_something_out
     except PackError as error:
         found = [str(problem) for problem in error.problems]
 
-    assert any("has no example for fails" in one for one in found) is asked
+    assert any("has no example for fails" in message for message in found) is asked
 
 
 def test_all_mistakes_of_all_files_are_told_at_once():

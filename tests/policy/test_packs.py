@@ -24,7 +24,7 @@ def test_every_example_comes_out_as_it_says_and_every_mutant_is_noticed(pack):
     run = run_examples(pack, mutate=True)
     print(f"{pack.id}: {run.caught} of {run.caught + len(run.survivors)} mutants detected")
 
-    assert run.caught > 0 if any(one.kind == "requirement" for one in pack.clauses) else run.caught == 0 or pack.topic_rules
+    assert run.caught > 0 if any(clause.kind == "requirement" for clause in pack.clauses) else run.caught == 0 or pack.topic_rules
     assert run.problems == []
     assert run.survivors == ()
 
@@ -46,7 +46,9 @@ def test_an_option_that_nobody_set_fails_no_clause(name):
     """`none` of an option says that its default is in force, which is not the value that any policy forbids."""
     unset = deployment_of("unset", {name: Absent((Source("cib.xml"),))})
     requirements = [(pack, clause) for pack, clause in CLAUSES if clause.kind == "requirement"]
-    found = [(clause.id, evaluate_clause(clause, unset, {one.id: one for one in pack.matrices})[1]) for pack, clause in requirements]
+    found = [
+        (clause.id, evaluate_clause(clause, unset, {matrix.id: matrix for matrix in pack.matrices})[1]) for pack, clause in requirements
+    ]
 
     assert [told for told, requires in found if requires.truth is Truth.FALSE and name in {read.field for read in requires.reads}] == []
 

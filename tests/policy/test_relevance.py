@@ -34,7 +34,7 @@ def test_a_closed_pack_has_no_clause_that_applies(pack, deployment):
     closed = closed_or_open(pack, deployment, []).skipped is not None
 
     assert silent or not closed
-    if not any(isinstance(one, InMatrix) for clause in pack.clauses for one in walk(clause.applies)):
+    if not any(isinstance(part, InMatrix) for clause in pack.clauses for part in walk(clause.applies)):
         assert closed == silent
 
 
@@ -66,7 +66,8 @@ def test_a_verdict_is_the_same_however_its_packs_are_opened(many, deployment):
     assert not opened
     for kind in ("failed", "open", "findings"):
         told = [
-            [(one.clause.id, one.pack, one.code, one.facts, one.missing) for one in getattr(verdict, kind)] for verdict in (late, plain)
+            [(finding.clause.id, finding.pack, finding.code, finding.facts, finding.missing) for finding in getattr(verdict, kind)]
+            for verdict in (late, plain)
         ]
         assert told[0] == told[1], kind
     assert len(late.findings) == len(plain.findings) and len(opened) == len(late.skipped_packs) >= 1

@@ -109,7 +109,7 @@ def test_each_distribution_is_judged_by_the_table_of_its_release(system, release
 )
 def test_a_role_in_the_domain_that_the_vendor_excludes_is_unsupported(release, topology, role, supported):
     """One node with such a role is enough, in every release; a node in a workgroup stands beside no member of a domain."""
-    nodes = ", ".join(f"{{domain_role: {one}, os: {{release: windows-server-2019}}}}" for one in ("member-server", role))
+    nodes = ", ".join(f"{{domain_role: {node_role}, os: {{release: windows-server-2019}}}}" for node_role in ("member-server", role))
     found = outcomes(
         f"{{workload: {{product: sql-server, release: {release}, topology: {topology}}}, cluster: {{service: mscs}}, nodes: [{nodes}]}}"
     )

@@ -14,9 +14,9 @@ from written_clusters import requirements
 PACK = next(pack for pack in shipped_packs() if pack.id == "microsoft-lifecycle")
 WINDOWS = next(family for family in FIELDS["nodes.os.release"].families if "windows-server-2022" in family)
 TABLES = [
-    one
-    for one in PACK.matrices
-    if one.id in ("microsoft-lifecycle-data.windows", "endoflife-windows-server.releases", "vinfrastructure-windows-lifecycle.releases")
+    matrix
+    for matrix in PACK.matrices
+    if matrix.id in ("microsoft-lifecycle-data.windows", "endoflife-windows-server.releases", "vinfrastructure-windows-lifecycle.releases")
 ]
 
 
@@ -69,4 +69,4 @@ def test_who_bought_no_updates_has_none_unless_they_are_free(node, bought, ended
     facts = {"workload": {"product": "file-server"}, "cluster": {"service": "mscs"}, "nodes": [{"name": "A", "os": system, **node}]}
     answer = Advisor().check(facts, as_of="2027-02-01", known="2026-12-25").answer
 
-    assert [one.unless for one in answer.findings if "ended" in one.text] == ([None] if ended else [])
+    assert [finding.unless for finding in answer.findings if "ended" in finding.text] == ([None] if ended else [])

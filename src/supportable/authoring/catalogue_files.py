@@ -52,7 +52,7 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[Written]:
         for cells in reader:
             place = Place(name, reader.line_num)
             if not header:
-                header = [one.strip() for one in cells]
+                header = [cell.strip() for cell in cells]
                 if len(set(header)) < len(header):
                     problems.say("two columns have the same name", place, "give each column its own name")
                     return []

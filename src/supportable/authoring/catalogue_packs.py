@@ -69,7 +69,7 @@ def _matrix(mapping: CatalogueMapping, entries: Sequence[Entry]) -> str:
         f"unlisted: {mapping.unlisted}",
         f"unlisted_why: {_written(mapping.unlisted_why)}",
         *(["after_until: lapses"] if mapping.unlisted == "fails" else []),
-        f"columns: [{', '.join(one.field for one in mapping.columns)}]",
+        f"columns: [{', '.join(column.field for column in mapping.columns)}]",
         "rows:",
     ]
     for entry in entries:
@@ -114,7 +114,7 @@ def _clause(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str)
         "    examples:",
     ]
     for kind, examples in _examples(mapping, entries, retrieved).items():
-        lines += [f"      {kind}:", *(f"        - {one}" for one in dict.fromkeys(examples))] if examples else []
+        lines += [f"      {kind}:", *(f"        - {example}" for example in dict.fromkeys(examples))] if examples else []
     return "\n".join(lines) + "\n"
 
 
@@ -126,15 +126,17 @@ class _Shown(NamedTuple):
 
 
 def _examples(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> dict[str, list[str]]:
-    around = [(one, _kind(mapping, entries, one)) for entry in entries[:EXAMPLE_ROWS_MAX] for one in _around(mapping, entry, retrieved)]
+    around = [
+        (sample, _kind(mapping, entries, sample)) for entry in entries[:EXAMPLE_ROWS_MAX] for sample in _around(mapping, entry, retrieved)
+    ]
     found: dict[str, list[str]] = {"holds": [], "fails": [], "unknown": [], "not-applicable": []}
-    for one, kind in around:
-        found[kind].append(_example(mapping, [one]))
-    first = next((one for one, kind in around if kind == "holds"), around[0][0])
+    for sample, kind in around:
+        found[kind].append(_example(mapping, [sample]))
+    first = next((sample for sample, kind in around if kind == "holds"), around[0][0])
     found["unknown"].append(_example(mapping, [first._replace(texts={})]))
     if mapping.of:
         found["unknown"].append(_example(mapping, [first], partial=True))
-        failing = next((one for one, kind in around if kind == "fails" and one.day == first.day), None)
+        failing = next((sample for sample, kind in around if kind == "fails" and sample.day == first.day), None)
         if failing is not None:
             found["fails"].append(_example(mapping, [first, failing]))
         for field, value in mapping.only:
@@ -159,8 +161,8 @@ def _around(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator
     row = _row(mapping, entry, day)
     yield row
     dates = entry.dates
-    first = (day_from(one, days) for one in (dates.since, dates.published, dates.withdrawn) if one is not None for days in (-1, 0))
-    yield from (row._replace(day=one) for one in (*first, *([day_after(dates.until)] if dates.until is not None else [])))
+    first = (day_from(date, days) for date in (dates.since, dates.published, dates.withdrawn) if date is not None for days in (-1, 0))
+    yield from (row._replace(day=date) for date in (*first, *([day_after(dates.until)] if dates.until is not None else [])))
     for column, text in zip(mapping.columns, entry.cells, strict=True):
         if text is not None:
             for other in [_other(column.field, text)] if column.match == "exactly" else [f"{text}.1", "0"]:
@@ -182,7 +184,7 @@ def _lists(mapping: CatalogueMapping, entries: Sequence[Entry], shown: _Shown, o
     for entry in entries:
         if not entry.dates.known_on(shown.day) or not entry.dates.begun_by(shown.day) or entry.dates.over_by(shown.day) is not over:
             continue
-        if all(_matches(one, text, shown.texts.get(one.field)) for one, text in zip(mapping.columns, entry.cells, strict=True)):
+        if all(_matches(column, text, shown.texts.get(column.field)) for column, text in zip(mapping.columns, entry.cells, strict=True)):
             return True
     return False
 
@@ -193,7 +195,7 @@ def _matches(column: Column, text: str | None, value: str | None) -> bool:
     if value is None:
         return False
     field = FIELDS[column.field]
-    keys = [field.order_key(one) for one in (text, value)] if field.comparable else [None, None]
+    keys = [field.order_key(side) for side in (text, value)] if field.comparable else [None, None]
     if column.match == "exactly":
         return text == value if field.kind != "version" or None in keys else keys[0] == keys[1]
     return keys[0] is not None and keys[1] is not None and keys[1] >= keys[0]  # type: ignore[operator]
@@ -214,9 +216,9 @@ def _other(field: str, text: str) -> str:
 def _example(mapping: CatalogueMapping, shown: Sequence[_Shown], partial: bool = False) -> str:
     whole = dict(mapping.applies)
     items = []
-    for number, one in enumerate(shown):
-        own = {field: text for field, text in one.texts.items() if FIELDS[field].listing is not None}
-        whole |= {field: text for field, text in one.texts.items() if FIELDS[field].listing is None}
+    for number, sample in enumerate(shown):
+        own = {field: text for field, text in sample.texts.items() if FIELDS[field].listing is not None}
+        whole |= {field: text for field, text in sample.texts.items() if FIELDS[field].listing is None}
         items.append(
             f"{{name: {chr(ord('A') + number)}{''.join(f', {_flow(field.partition(chr(46))[2], text)}' for field, text in own.items())}}}"
         )
@@ -241,7 +243,7 @@ def _grouped(whole: Mapping[str, str]) -> dict[str, object]:
 
 def _flow(name: str, value: object) -> str:
     if isinstance(value, Mapping):
-        return f"{name}: {{{', '.join(_flow(key, one) for key, one in value.items())}}}"
+        return f"{name}: {{{', '.join(_flow(key, nested) for key, nested in value.items())}}}"
     head, dot, rest = name.partition(".")
     return f"{head}: {{{_flow(rest, value)}}}" if dot else f"{name}: {_value(str(value))}"
 

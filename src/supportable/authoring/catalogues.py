@@ -237,21 +237,21 @@ def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
 
 def parse_entries(mapping: CatalogueMapping, rows: Sequence[Written], problems: Problems) -> tuple[Entry, ...]:
     """Parse a catalogue's rows by its mapping, merging duplicates and adding any errors to `problems`."""
-    wanted = [one.column for one in mapping.columns] + [column for _, column in mapping.date_columns]
+    wanted = [column.column for column in mapping.columns] + [column for _, column in mapping.date_columns]
     wanted += [mapping.id_column] if mapping.id_column else []
     if not rows:
         problems.say("the catalogue has no rows", Place(""), "specify a file with a header and rows")
         return ()
-    missing = [one for one in dict.fromkeys(wanted) if one not in rows[0].texts]
-    for one in missing:
+    missing = [name for name in dict.fromkeys(wanted) if name not in rows[0].texts]
+    for column in missing:
         problems.say(
-            f"the catalogue has no column `{one}`", rows[0].place, near(one, rows[0].texts, f"columns: {', '.join(rows[0].texts)}")
+            f"the catalogue has no column `{column}`", rows[0].place, near(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}")
         )
     if missing:
         return ()
     found: dict[tuple[tuple[str | None, ...], Dates], Entry] = {}
     for row in rows:
-        cells = tuple(_cell(one, row, problems) for one in mapping.columns)
+        cells = tuple(_cell(column, row, problems) for column in mapping.columns)
         dates = Dates(**{name: _day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
             problems.say(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
@@ -263,9 +263,9 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[Written], problems: 
 def _with_own_names(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     used: dict[str, int] = {}
     named = []
-    for one in entries:
-        used[one.id] = used.get(one.id, 0) + 1
-        named.append(one if used[one.id] == 1 else one._replace(id=f"{one.id} ({used[one.id]})"))
+    for entry in entries:
+        used[entry.id] = used.get(entry.id, 0) + 1
+        named.append(entry if used[entry.id] == 1 else entry._replace(id=f"{entry.id} ({used[entry.id]})"))
     return tuple(named)
 
 

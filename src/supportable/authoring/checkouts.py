@@ -39,8 +39,8 @@ class Checkout:
     def newest(self, branch: str = "") -> str:
         """Return the newest local commit of a branch (by default HEAD), or an empty string."""
         places = [f"refs/remotes/origin/{branch}", f"refs/heads/{branch}"] if branch else ["HEAD"]
-        found = (self._git("rev-parse", "--verify", "--quiet", f"{one}^{{commit}}") for one in places)
-        return next((one.decode().strip() for one in found if one), "")
+        found = (self._git("rev-parse", "--verify", "--quiet", f"{place}^{{commit}}") for place in places)
+        return next((output.decode().strip() for output in found if output), "")
 
     def day(self, commit: str) -> str:
         """Return the date of a commit."""
@@ -118,14 +118,14 @@ def find_checkouts(folder: Path) -> dict[str, Checkout]:
 def checkout_around(path: Path) -> Checkout | None:
     """Return a file's folder as a checkout, if it is inside one and git is installed."""
     place = path.resolve()
-    return Checkout(place.parent) if shutil.which("git") and any((one / ".git").exists() for one in place.parents) else None
+    return Checkout(place.parent) if shutil.which("git") and any((parent / ".git").exists() for parent in place.parents) else None
 
 
 def checkout_of(repository: str, checkouts: dict[str, Checkout]) -> Checkout | None:
     """Return the clone of a repository such as MicrosoftDocs/sql-docs, falling back on a mirror or fork."""
     name = repository.casefold()
     last = name.rpartition("/")[2]
-    return checkouts.get(name) or next((one for known, one in checkouts.items() if known.rpartition("/")[2] == last), None)
+    return checkouts.get(name) or next((checkout for known, checkout in checkouts.items() if known.rpartition("/")[2] == last), None)
 
 
 def _clones(folder: Path, depth: int) -> Iterator[Path]:

@@ -51,11 +51,11 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
     finder = _Finder(limit)
     found: list[Flaw] = []
     dead: set[str] = set()
-    clauses = {one.id: one for one in pack.clauses}
+    clauses = {clause.id: clause for clause in pack.clauses}
     for clause in pack.clauses:
         shown = {example.kind for example in clause.examples}
         tables = _tables_of(clause, pack)
-        if not shown & {"holds", "fails"} and tables and all(finder.ask([clause.applies], one).impossible for one in tables):
+        if not shown & {"holds", "fails"} and tables and all(finder.ask([clause.applies], table).impossible for table in tables):
             dead.add(clause.id)
             message = f"`{clause.id}` applies to no deployment"
             found.append(_about(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
@@ -73,12 +73,12 @@ DAYS_MAX = 30
 def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
     """Return a clause's tables as of each of their dates; none if there are too many dates."""
     asked = matrices_read(clause)
-    tables = tuple(one for one in pack.matrices if one.id in asked)
-    if not any(one.dated for one in tables):
+    tables = tuple(matrix for matrix in pack.matrices if matrix.id in asked)
+    if not any(table.dated for table in tables):
         return [tables]
     calendar = calendar_of(pack._replace(documents=(), clauses=(), matrices=tables))
     days = [("0001-01-01", NO_DAY), *((day, NO_DAY) for day in calendar.as_of), *((NO_DAY, day) for day in calendar.known)]
-    return [tuple(one.on(*day) for one in tables) for day in days] if len(days) <= DAYS_MAX else []
+    return [tuple(table.on(*day) for table in tables) for day in days] if len(days) <= DAYS_MAX else []
 
 
 def _always_alike(
@@ -87,12 +87,12 @@ def _always_alike(
     """Yield a flaw if a clause can never hold or never fail, unless it explicitly says `never` or `always`."""
 
     def impossible(condition: Condition) -> bool:
-        return bool(tables) and all(finder.ask([clause.applies, condition], one).impossible for one in tables)
+        return bool(tables) and all(finder.ask([clause.applies, condition], table).impossible for table in tables)
 
     if "holds" not in shown and requires != Always(FALSE) and impossible(requires):
         message = f"`{clause.id}` never holds where it applies"
         yield _about(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
-    open_ended = any(one.unlisted is UNKNOWN for some in tables for one in some)
+    open_ended = any(table.unlisted is UNKNOWN for some in tables for table in some)
     if "fails" not in shown and requires != Always(TRUE) and not open_ended and impossible(Not(requires)):
         message = f"`{clause.id}` never fails where it applies"
         yield _about(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
@@ -110,9 +110,9 @@ def _yields_to_nobody(clause: Clause, clauses: dict[str, Clause], pack: Pack, fi
 
 
 def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
-    requirements = [one for one in pack.clauses if one.kind == "requirement"]
+    requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     for rank, tier in enumerate(pack.tiers[1:] if requirements else (), 1):
-        leading = [one for one in requirements if one.caps == tier.id and one.id not in dead]
+        leading = [requirement for requirement in requirements if requirement.caps == tier.id and requirement.id not in dead]
         if not leading:
             yield Flaw(
                 severity=ERROR,
@@ -121,8 +121,8 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 hint="remove the tier, or add a clause that caps at it",
             )
             continue
-        worse = [one for one in requirements if pack.tier_rank(one.caps or "") > rank and not one.part_of]
-        if all(_masked(one, worse, pack, finder) for one in leading):
+        worse = [requirement for requirement in requirements if pack.tier_rank(requirement.caps or "") > rank and not requirement.part_of]
+        if all(_masked(clause, worse, pack, finder) for clause in leading):
             message = f"pack `{pack.id}`: whenever a clause leads to the tier `{tier.id}`, another leads to a worse one"
             yield Flaw(
                 severity=NOTE,
@@ -130,20 +130,20 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 message=message,
                 hint="check the clauses that cap at a worse tier",
                 place=leading[0].place,
-                clauses=tuple(one.id for one in leading),
+                clauses=tuple(clause.id for clause in leading),
             )
 
 
 def _masked(clause: Clause, worse: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
-    rivals = [one for one in worse if not _apart(clause.applies, one.applies) and _always_beside(one, clause, pack)]
+    rivals = [rival for rival in worse if not _apart(clause.applies, rival.applies) and _always_beside(rival, clause, pack)]
     return bool(rivals) and finder.ask([fails(clause), *map(withstood, rivals)], pack.matrices).impossible
 
 
-def _always_beside(one: Clause, other: Clause, pack: Pack) -> bool:
+def _always_beside(clause: Clause, other: Clause, pack: Pack) -> bool:
     """Whether a clause is in force, and known, whenever another is."""
-    inner, outer = _period(other, pack), _period(one, pack)
-    since = [document.published or document.not_before or "" for document in (pack.document(c.citation.document) for c in (one, other))]
-    return outer[0] <= inner[0] and inner[1] <= outer[1] and since[0] <= since[1] and not one.yields_to
+    inner, outer = _period(other, pack), _period(clause, pack)
+    since = [document.published or document.not_before or "" for document in (pack.document(c.citation.document) for c in (clause, other))]
+    return outer[0] <= inner[0] and inner[1] <= outer[1] and since[0] <= since[1] and not clause.yields_to
 
 
 def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
@@ -155,90 +155,97 @@ def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
     finder = _Finder(limit)
     found: list[Flaw] = []
     dated = {table.id for pack in packs for table in pack.matrices if table.dated}
-    every = [(one, pack) for pack in packs for one in pack.clauses if one.kind == "requirement" and dated.isdisjoint(matrices_read(one))]
-    for (one, its_pack), (other, other_pack) in combinations(every, 2):
-        if one.citation.document == other.citation.document or _apart(one.applies, other.applies):
+    every = [
+        (clause, pack)
+        for pack in packs
+        for clause in pack.clauses
+        if clause.kind == "requirement" and dated.isdisjoint(matrices_read(clause))
+    ]
+    for (first, its_pack), (other, other_pack) in combinations(every, 2):
+        if first.citation.document == other.citation.document or _apart(first.applies, other.applies):
             continue
         matrices = tuple({table.id: table for table in (*its_pack.matrices, *other_pack.matrices)}.values())
-        flaw = _contradiction(one, other, matrices, finder) or _other_levels(one, its_pack, other, other_pack, matrices, finder)
+        flaw = _contradiction(first, other, matrices, finder) or _other_levels(first, its_pack, other, other_pack, matrices, finder)
         if flaw is not None:
             found.append(flaw)
     return Flaws(tuple(found), finder.searches, finder.unfinished)
 
 
-def _contradiction(one: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
+def _contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
     """Return a flaw if each of two requirements can hold where both apply, but never both."""
-    assert one.requires is not None and other.requires is not None
-    if Always(FALSE) in (one.requires, other.requires) or not _may_clash(one.requires, other.requires, matrices):
+    assert clause.requires is not None and other.requires is not None
+    if Always(FALSE) in (clause.requires, other.requires) or not _may_clash(clause.requires, other.requires, matrices):
         return None
-    both = [one.applies, other.applies]
-    if not finder.ask([*both, one.requires, other.requires], matrices).impossible:
+    both = [clause.applies, other.applies]
+    if not finder.ask([*both, clause.requires, other.requires], matrices).impossible:
         return None
-    shown = finder.ask([*both, one.requires], matrices)
+    shown = finder.ask([*both, clause.requires], matrices)
     if shown.witness is None or finder.ask([*both, other.requires], matrices).witness is None:
         return None
-    message = f"`{one.id}` and `{other.id}` apply to the same deployment and cannot both hold"
+    message = f"`{clause.id}` and `{other.id}` apply to the same deployment and cannot both hold"
     return Flaw(
-        severity=_severity(one, other),
+        severity=_severity(clause, other),
         kind="documents contradict",
         message=message,
         hint=_PRECEDENCE,
         place=other.place,
-        clauses=(one.id, other.id),
+        clauses=(clause.id, other.id),
         facts=shown.witness,
     )
 
 
 def _other_levels(
-    one: Clause, its_pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
+    clause: Clause, its_pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
 ) -> Flaw | None:
     """Return a flaw if two clauses have the same requirement but cap at different levels."""
-    if one.requires != other.requires or one.caps is None or other.caps is None:
+    if clause.requires != other.requires or clause.caps is None or other.caps is None:
         return None
-    if one.requires == Always(FALSE) and _parts(one.applies) != _parts(other.applies):
+    if clause.requires == Always(FALSE) and _parts(clause.applies) != _parts(other.applies):
         return None
-    levels = its_pack.tier(one.caps).level, other_pack.tier(other.caps).level
+    levels = its_pack.tier(clause.caps).level, other_pack.tier(other.caps).level
     if levels[0] == levels[1]:
         return None
-    shown = finder.ask([fails(one), fails(other)], matrices)
+    shown = finder.ask([fails(clause), fails(other)], matrices)
     if shown.witness is None:
         return None
-    message = f"`{one.id}` and `{other.id}` have the same requirement, but one caps at {levels[0].word} and the other at {levels[1].word}"
+    message = (
+        f"`{clause.id}` and `{other.id}` have the same requirement, but one caps at {levels[0].word} and the other at {levels[1].word}"
+    )
     return Flaw(
-        severity=_severity(one, other),
+        severity=_severity(clause, other),
         kind="documents disagree",
         message=message,
         hint=_PRECEDENCE,
         place=other.place,
-        clauses=(one.id, other.id),
+        clauses=(clause.id, other.id),
         facts=shown.witness,
     )
 
 
-def _severity(one: Clause, other: Clause) -> str:
+def _severity(clause: Clause, other: Clause) -> str:
     """Return an error if both have the same scope, otherwise a note: the lower level may be intended."""
-    return ERROR if _parts(one.applies) == _parts(other.applies) else NOTE
+    return ERROR if _parts(clause.applies) == _parts(other.applies) else NOTE
 
 
 _PRECEDENCE = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
 
 
 def _parts(condition: Condition) -> frozenset[Condition]:
-    return frozenset(one for part in condition.parts for one in _parts(part)) if isinstance(condition, All) else frozenset((condition,))
+    return frozenset(inner for part in condition.parts for inner in _parts(part)) if isinstance(condition, All) else frozenset((condition,))
 
 
-def _apart(one: Condition, other: Condition) -> bool:
+def _apart(condition: Condition, other: Condition) -> bool:
     """Whether two conditions exclude each other by requiring different values of a deployment-wide field."""
     named: dict[str, set[Value | _Absent]] = {}
-    for part in _parts(one):
+    for part in _parts(condition):
         if isinstance(part, Is) and FIELDS[part.field].listing is None:
             named[part.field] = named.get(part.field, set(part.values)) & set(part.values)
     return any(isinstance(part, Is) and part.field in named and named[part.field].isdisjoint(part.values) for part in _parts(other))
 
 
-def _may_clash(one: Condition, other: Condition, matrices: tuple[Matrix, ...]) -> bool:
+def _may_clash(condition: Condition, other: Condition, matrices: tuple[Matrix, ...]) -> bool:
     """Whether two requirements read a common field or listing. If not, they are independent."""
-    return not set(fields_read(clause_of(one), matrices)).isdisjoint(fields_read(clause_of(other), matrices))
+    return not set(fields_read(clause_of(condition), matrices)).isdisjoint(fields_read(clause_of(other), matrices))
 
 
 _Period = tuple[str, str]
@@ -246,12 +253,12 @@ _Period = tuple[str, str]
 
 def _period(clause: Clause, pack: Pack) -> _Period:
     document = pack.document(clause.citation.document)
-    since = max(one or FOREVER[0] for one in (document.effective_from, clause.dates.since))
-    return since, min(one or FOREVER[1] for one in (document.effective_until, clause.dates.until))
+    since = max(date or FOREVER[0] for date in (document.effective_from, clause.dates.since))
+    return since, min(date or FOREVER[1] for date in (document.effective_until, clause.dates.until))
 
 
-def _periods_meet(one: _Period, other: _Period) -> bool:
-    return max(one[0], other[0]) <= min(one[1], other[1])
+def _periods_meet(first: _Period, other: _Period) -> bool:
+    return max(first[0], other[0]) <= min(first[1], other[1])
 
 
 def _about(clause: Clause, severity: str, kind: str, message: str, hint: str) -> Flaw:

@@ -35,16 +35,16 @@ def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
             around = (
                 f"{said} {clause.id} {clause.citation.section} {clause.citation.words} {clause.fix or ''} {document.id} {document.title}"
             )
-            if wanted and all(one.search(around) for one in wanted):
-                found.append(Found(clause, pack, all(one.search(said) for one in wanted)))
-    return sorted(found, key=lambda one: (not one.says_so, one.clause.kind != "requirement"))
+            if wanted and all(pattern.search(around) for pattern in wanted):
+                found.append(Found(clause, pack, all(pattern.search(said) for pattern in wanted)))
+    return sorted(found, key=lambda match: (not match.says_so, match.clause.kind != "requirement"))
 
 
 def render(found: Sequence[Found], width: int) -> str:
     """List the clauses with their text, and how to show one in full."""
     lines = []
-    for one in found[:SHOWN_MAX]:
-        lines += [one.clause.id, *filled(f"{issuer_name(one.pack.issuer)}: {one.clause.says}", width, 4, 4)]
+    for match in found[:SHOWN_MAX]:
+        lines += [match.clause.id, *filled(f"{issuer_name(match.pack.issuer)}: {match.clause.says}", width, 4, 4)]
     more = len(found) - SHOWN_MAX
     lines += ["", *filled(f"{more} more; add a word to narrow the search", width)] if more > 0 else []
     return "\n".join([*lines, "", *filled(f"Show one in full: supportable explain {found[0].clause.id}", width)]) + "\n"

@@ -47,9 +47,11 @@ def dead_ends(
     `make` creates the planner; one with a solver proves more.
     """
     today = [select(pack, (), day, day) for pack in packs]
-    requirements = [(one, pack) for pack in today for one in pack.clauses if one.kind == "requirement"]
+    requirements = [(clause, pack) for pack in today for clause in pack.clauses if clause.kind == "requirement"]
     matrices = tuple({table.id: table for pack in today for table in pack.matrices}.values())
-    supported = Question([Any(tuple(one.applies for one, _ in requirements)), *(withstood(one) for one, _ in requirements)], matrices)
+    supported = Question(
+        [Any(tuple(clause.applies for clause, _ in requirements)), *(withstood(clause) for clause, _ in requirements)], matrices
+    )
     ends = _Ends(packs, day)
     grounds: dict[str, Requirements] = {}
     found: dict[tuple[str, tuple[str, ...]], list[tuple[Start, Witness]]] = {}
@@ -75,9 +77,9 @@ def dead_ends(
             unfinished.append(in_words(start))
             continue
         core = [planner.space.ground.requirements[number].clause for number in core_of(planner, way.cost)[0] if number != NOBODY_SPEAKS]
-        clauses.update((one.id, one) for one in core)
-        found.setdefault((end, tuple(one.id for one in core)), []).append((start, search.witness))
-    flaws = (_flaw(packs[0].issuer, alike, [clauses[one] for one in core], day, end) for (end, core), alike in found.items())
+        clauses.update((clause.id, clause) for clause in core)
+        found.setdefault((end, tuple(clause.id for clause in core)), []).append((start, search.witness))
+    flaws = (_flaw(packs[0].issuer, alike, [clauses[clause_id] for clause_id in core], day, end) for (end, core), alike in found.items())
     return DeadEnds(tuple(flaws), looked_at, tuple(unfinished))
 
 
@@ -86,7 +88,7 @@ class _Ends:
 
     def __init__(self, packs: Sequence[Pack], day: str) -> None:
         last = f"{int(day[:4]) + YEARS}{day[4:]}"
-        self.days = tuple(sorted({one for pack in packs for one in calendar_of(pack).as_of if day < one <= last and one != NO_DAY}))
+        self.days = tuple(sorted({date for pack in packs for date in calendar_of(pack).as_of if day < date <= last and date != NO_DAY}))
         self.packs, self.known = packs, day
         self.requirements: dict[str, list[tuple[Clause, Pack]]] = {}
 
@@ -97,11 +99,11 @@ class _Ends:
     def _on(self, day: str) -> list[tuple[Clause, Pack]]:
         if day not in self.requirements:
             selected = [select(pack, (), day, self.known) for pack in self.packs]
-            self.requirements[day] = [(one, pack) for pack in selected for one in pack.clauses if one.kind == "requirement"]
+            self.requirements[day] = [(clause, pack) for pack in selected for clause in pack.clauses if clause.kind == "requirement"]
         return self.requirements[day]
 
     def _fails(self, clause: Clause, pack: Pack, deployment: Deployment) -> bool:
-        matrices = {one.id: one for one in pack.matrices}
+        matrices = {matrix.id: matrix for matrix in pack.matrices}
         if evaluate(clause.applies, deployment, matrices).truth is FALSE:
             return False
         return evaluate_clause(clause, deployment, matrices)[1].truth is FALSE
@@ -120,7 +122,7 @@ def _flaw(issuer: str, alike: Sequence[tuple[Start, Witness]], core: Sequence[Cl
         message=message,
         hint=_HINT,
         place=core[0].place if core else None,
-        clauses=tuple(one.id for one in core),
+        clauses=tuple(clause.id for clause in core),
         facts=facts,
     )
 

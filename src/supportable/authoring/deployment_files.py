@@ -35,7 +35,7 @@ def deployment_file(facts: Facts, name: str) -> str:
         if listing is not None:
             items.setdefault(listing, {})[field] = value
     whole = [(field, value) for field, value in facts if FIELDS[field].listing is None]
-    return _written(name, whole, {listing: [one] for listing, one in items.items()})
+    return _written(name, whole, {listing: [item] for listing, item in items.items()})
 
 
 def witness_file(witness: Witness, name: str) -> str:
@@ -52,7 +52,7 @@ def witness_file(witness: Witness, name: str) -> str:
     items: dict[str, list[dict[str, Value | _Absent]]] = {}
     for (field, item), value in witness:
         if field in LISTINGS and item is None:
-            kept = [{of: fact for (of, number), fact in witness if number == one and of.startswith(f"{field}.")} for one in ("1", "2")]
+            kept = [{of: fact for (of, number), fact in witness if number == index and of.startswith(f"{field}.")} for index in ("1", "2")]
             items[field] = [kept[min(number, 1)] for number in range(int(value) if value is not ABSENT else 0)]
     return _written(name, [(field, value) for (field, item), value in witness if item is None and field not in LISTINGS], items)
 
@@ -61,8 +61,8 @@ def _written(name: str, facts: Iterable[tuple[str, Value | _Absent]], items: Map
     lines = [f"deployment: {_scalar(name)}", *_tree(_nested(facts), 0)]
     for listing, many in items.items():
         lines.append(f"{listing}:" if many else f"{listing}: none")
-        for number, one in enumerate(many, 1):
-            below = _nested((field.partition(".")[2], value) for field, value in one.items())
+        for number, item in enumerate(many, 1):
+            below = _nested((field.partition(".")[2], value) for field, value in item.items())
             lines += [f"  - name: {listing.removesuffix('s')} {number}", *_tree(below, 4)]
     return "\n".join(lines) + "\n"
 

@@ -50,11 +50,13 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     head = [Part(name, getattr(before, name), getattr(after, name)) for name in ("id", "issuer", "subject", "revision")]
     differing = tuple(part for part in head if part.before != part.after)
     found += [Change(what="pack", id=after.id, how=CHANGED, parts=differing)] if differing else []
-    found += _of_all("tier", {one.id: one for one in before.tiers}, {one.id: one for one in after.tiers})
-    order = [one.id for one in before.tiers], [one.id for one in after.tiers]
+    found += _of_all("tier", {tier.id: tier for tier in before.tiers}, {tier.id: tier for tier in after.tiers})
+    order = [tier.id for tier in before.tiers], [tier.id for tier in after.tiers]
     if sorted(order[0]) == sorted(order[1]) and order[0] != order[1]:
         found.append(Change(what="pack", id=after.id, how=CHANGED, parts=(Part("order of tiers", *order),)))
-    found += _of_all("document", {one.id: one for one in before.documents}, {one.id: one for one in after.documents})
+    found += _of_all(
+        "document", {document.id: document for document in before.documents}, {document.id: document for document in after.documents}
+    )
     found += _clauses(before, after)
     found += _tables(before, after)
     return found
@@ -76,8 +78,8 @@ _OF_THE_CITATION = ("document", "section", "words", "sentences")
 
 
 def _clauses(before: Pack, after: Pack) -> Iterator[Change]:
-    old = {one.id: _Flat(_parts_of(one)) for one in before.clauses}
-    new = {one.id: _Flat(_parts_of(one)) for one in after.clauses}
+    old = {clause.id: _Flat(_parts_of(clause)) for clause in before.clauses}
+    new = {clause.id: _Flat(_parts_of(clause)) for clause in after.clauses}
     yield from _of_all("clause", old, new)
 
 
@@ -97,7 +99,7 @@ def _parts_of(clause: Clause) -> dict[str, object]:
 
 
 def _tables(before: Pack, after: Pack) -> Iterator[Change]:
-    old, new = ({one.id: one for one in pack.matrices} for pack in (before, after))
+    old, new = ({matrix.id: matrix for matrix in pack.matrices} for pack in (before, after))
     for name, table in new.items():
         if name not in old:
             yield Change("table", name, ADDED)

@@ -46,32 +46,32 @@ class Effects(NamedTuple):
     @property
     def judged_otherwise(self) -> bool:
         """Whether the verdict of some deployment changes."""
-        return any(one.witness is not None for one in self.effects)
+        return any(effect.witness is not None for effect in self.effects)
 
     @property
     def whole(self) -> bool:
         """Whether the search was exhaustive, so that a negative result is certain."""
-        return len(self.days) == self.of_days and all(one.whole or one.witness is not None for one in self.effects)
+        return len(self.days) == self.of_days and all(effect.whole or effect.witness is not None for effect in self.effects)
 
 
 def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) -> Effects:
     """Return the effect of every requirement whose meaning differs on some date."""
     calendars = calendar_of(before), calendar_of(after)
-    others = sorted({one for calendar in calendars for one in (*calendar.as_of, *calendar.known)} - {day, "9999-12-31"})
+    others = sorted({date for calendar in calendars for date in (*calendar.as_of, *calendar.known)} - {day, "9999-12-31"})
     # The packs do not change before the first of these dates.
     others = [*([day_from(others[0], -1)] if others else []), *others]
     # Future dates matter more than past ones. Within each group, the nearest comes first.
-    others.sort(key=lambda one: (one < day, one if one > day else "".join(chr(200 - ord(letter)) for letter in one)))
+    others.sort(key=lambda date: (date < day, date if date > day else "".join(chr(200 - ord(letter)) for letter in date)))
     days = (day, *others)[:DAYS_MAX]
     found: dict[str, Effect] = {}
     searches = 0
-    for one in days:
-        sides = _sides(select(before, (), one, one), select(after, (), one, one))
+    for date in days:
+        sides = _sides(select(before, (), date, date), select(after, (), date, date))
         for name in _changed(*sides):
             seen = found.get(name)
             if seen is not None and seen.witness is not None:
                 continue
-            effect, made = _effect(name, one, sides, limit)
+            effect, made = _effect(name, date, sides, limit)
             searches += made
             found[name] = effect if seen is None else effect._replace(whole=effect.whole and seen.whole)
     order = [clause.id for clause in (*after.clauses, *before.clauses)]
@@ -84,8 +84,8 @@ class _Side:
 
     def __init__(self, pack: Pack) -> None:
         self.pack = pack
-        self.requirements = {one.id: one for one in pack.clauses if one.kind == "requirement"}
-        self.tables = {one.id: one for one in pack.matrices}
+        self.requirements = {clause.id: clause for clause in pack.clauses if clause.kind == "requirement"}
+        self.tables = {matrix.id: matrix for matrix in pack.matrices}
 
     def level(self, clause: Clause) -> Level:
         """Return the level at which a failing requirement caps."""
@@ -102,13 +102,15 @@ _Sides = tuple[_Side, _Side]
 
 def _sides(before: Pack, after: Pack) -> _Sides:
     """Return both packs with differing tables renamed, so that one query can use both versions."""
-    old = {one.id: _rows(one) for one in before.matrices}
-    differing = {one.id: f"{one.id} (after)" for one in after.matrices if one.id in old and old[one.id] != _rows(one)}
+    old = {matrix.id: _rows(matrix) for matrix in before.matrices}
+    differing = {matrix.id: f"{matrix.id} (after)" for matrix in after.matrices if matrix.id in old and old[matrix.id] != _rows(matrix)}
     clauses = tuple(
-        one._replace(applies=_renamed(one.applies, differing), requires=None if one.requires is None else _renamed(one.requires, differing))
-        for one in after.clauses
+        clause._replace(
+            applies=_renamed(clause.applies, differing), requires=None if clause.requires is None else _renamed(clause.requires, differing)
+        )
+        for clause in after.clauses
     )
-    tables = tuple(one._replace(id=differing.get(one.id, one.id)) for one in after.matrices)
+    tables = tuple(matrix._replace(id=differing.get(matrix.id, matrix.id)) for matrix in after.matrices)
     return _Side(before), _Side(after._replace(clauses=clauses, matrices=tables))
 
 
@@ -130,9 +132,9 @@ def _renamed(condition: Condition, names: Mapping[str, str]) -> Condition:
             return condition
 
 
-def _changed(one: _Side, other: _Side) -> list[str]:
-    names = dict.fromkeys([*other.requirements, *one.requirements])
-    return [name for name in names if one.meaning(name) != other.meaning(name)]
+def _changed(first: _Side, other: _Side) -> list[str]:
+    names = dict.fromkeys([*other.requirements, *first.requirements])
+    return [name for name in names if first.meaning(name) != other.meaning(name)]
 
 
 def _effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int]:
@@ -154,11 +156,11 @@ def _goals(name: str, sides: _Sides) -> Iterator[tuple[list[Condition], bool]]:
     """Yield the conditions for a changed verdict, and whether each query is part of the proof that there is none."""
     ways = [(here, there, here.requirements[name]) for here, there in (sides, sides[::-1]) if name in here.requirements]
     for here, there, clause in ways:
-        others = [withstood(one) for one in here.requirements.values() if one.id != name]
+        others = [withstood(requirement) for requirement in here.requirements.values() if requirement.id != name]
         yield [fails(clause), *others, *map(withstood, there.requirements.values())], False
     for here, there, clause in ways:
         for level in range(here.level(clause), Level.FULL):
-            as_low = [one for one in there.requirements.values() if there.level(one) <= level]
+            as_low = [requirement for requirement in there.requirements.values() if there.level(requirement) <= level]
             yield [fails(clause), *map(withstood, as_low)], True
     for _, there, clause in ways:
-        yield [clause.applies, *(Not(one.applies) for one in there.requirements.values())], True
+        yield [clause.applies, *(Not(requirement.applies) for requirement in there.requirements.values())], True

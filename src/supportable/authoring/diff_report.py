@@ -32,12 +32,12 @@ _OUTCOMES = {"true": "holds", "false": "does not hold", "unknown": "is unknown",
 
 def witness_name(effects: Effects, effect: Effect) -> str:
     """Return the name of an effect's witness deployment."""
-    return f"change-{[one.clause for one in effects.effects if one.witness is not None].index(effect.clause) + 1}"
+    return f"change-{[effect.clause for effect in effects.effects if effect.witness is not None].index(effect.clause) + 1}"
 
 
 def witnesses(effects: Effects) -> dict[str, str]:
     """Return the deployment file that shows each effect, by the name of its deployment."""
-    shown = [(witness_name(effects, one), one.witness) for one in effects.effects if one.witness is not None]
+    shown = [(witness_name(effects, effect), effect.witness) for effect in effects.effects if effect.witness is not None]
     return {name: witness_file(witness, name) for name, witness in shown}
 
 
@@ -46,7 +46,7 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
     lines = filled(f"{names[0]} -> {names[1]}: {_tally(changes)}", width, 0, 2)
     says = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
     for what, title in _PLURAL.items():
-        own = [one for one in changes if one.what == what]
+        own = [change for change in changes if change.what == what]
         lines += ["", title] if own else []
         for change in own:
             about = says.get(change.id, "") if what == "clause" else ""
@@ -62,13 +62,13 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
 
 
 def _tally(changes: Sequence[Change]) -> str:
-    count = Counter((one.what, one.how) for one in changes)
+    count = Counter((change.what, change.how) for change in changes)
     return ", ".join(f"{counted(number, what)} {how}" for (what, how), number in count.items()) or "no differences"
 
 
 def conclusion(effects: Effects) -> str:
     """State whether any verdict changes, and how certain that is."""
-    number = sum(one.witness is not None for one in effects.effects)
+    number = sum(effect.witness is not None for effect in effects.effects)
     days = (
         f"on {effects.days[0]}"
         if len(effects.days) == 1
@@ -110,12 +110,14 @@ def level(verdict: Verdict) -> str:
 
 def because(verdict: Verdict, effect: Effect) -> str:
     """Describe the outcome of an effect's clause in a verdict."""
-    return next((_OUTCOMES[one.outcome] for one in verdict.findings if one.clause.id == effect.clause), "is absent or not in force")
+    return next(
+        (_OUTCOMES[finding.outcome] for finding in verdict.findings if finding.clause.id == effect.clause), "is absent or not in force"
+    )
 
 
 def _part(part: Part, width: int) -> Iterator[str]:
     # A cell's text starts with its column, which is already shown.
-    before, after = ([line.removeprefix(f"{part.name} ") for line in in_words(one)] for one in (part.before, part.after))
+    before, after = ([line.removeprefix(f"{part.name} ") for line in in_words(side)] for side in (part.before, part.after))
     if len(before) == len(after) == 1 and len(part.name) + len(before[0]) + len(after[0]) < width - 12:
         yield f"    {part.name}: {before[0]} -> {after[0]}"
         return
@@ -145,7 +147,7 @@ def in_words(value: object) -> list[str]:
         case _ if isinstance(value, _CONDITIONS):
             return condition_lines(_condition(value))
         case tuple() | list():
-            return ["; ".join(_one(one) for one in value)]
+            return ["; ".join(_item_text(item) for item in value)]
         case _:
             return [str(value)]
 
@@ -157,7 +159,7 @@ def _condition(value: object) -> Condition:
     return value  # type: ignore[return-value]
 
 
-def _one(value: object) -> str:
+def _item_text(value: object) -> str:
     return f"{value.clause} ({value.rule.replace('-', ' ')}: {value.why})" if isinstance(value, YieldsTo) else str(value)
 
 
@@ -169,19 +171,19 @@ def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effe
         "after": names[1],
         "changes": [
             {
-                "what": one.what,
-                "id": one.id,
-                "how": one.how,
-                "changes_meaning": one.how in (ADDED, REMOVED) or one.means,
-                "parts": [{"part": part.name, "before": in_words(part.before), "after": in_words(part.after)} for part in one.parts],
+                "what": change.what,
+                "id": change.id,
+                "how": change.how,
+                "changes_meaning": change.how in (ADDED, REMOVED) or change.means,
+                "parts": [{"part": part.name, "before": in_words(part.before), "after": in_words(part.after)} for part in change.parts],
             }
-            for one in changes
+            for change in changes
         ],
         "judged_otherwise": effects.judged_otherwise,
         "whole": effects.whole,
         "conclusion": conclusion(effects),
         "days": list(effects.days),
-        "effects": [_effect_as_data(effects, one) for one in effects.effects],
+        "effects": [_effect_as_data(effects, effect) for effect in effects.effects],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 

@@ -57,13 +57,17 @@ class FoundFlaws(NamedTuple):
 
     @property
     def flaws(self) -> tuple[Flaw, ...]:
-        parts = [*(one.flaws for one in self.checked), *(one.flaws for one in self.compared), *(one.flaws for one in self.ending)]
+        parts = [
+            *(result.flaws for result in self.checked),
+            *(result.flaws for result in self.compared),
+            *(result.flaws for result in self.ending),
+        ]
         return tuple(flaw for some in parts for flaw in some)
 
 
 def clean(found: FoundFlaws) -> bool:
     """Return whether there are no errors."""
-    return not any(flaw.severity == ERROR for flaw in found.flaws) and not any(one.problems for one in found.checked)
+    return not any(flaw.severity == ERROR for flaw in found.flaws) and not any(result.problems for result in found.checked)
 
 
 def witnesses(found: FoundFlaws) -> dict[str, str]:
@@ -77,15 +81,15 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
     checked, compared, as_of = found.checked, found.compared, found.as_of
     lines: list[str] = []
     hidden = 0
-    for one in checked:
-        lines += [line for problem in one.problems for line in str(problem).splitlines()]
-        lines += _flaws(one.flaws, notes, width)
-        lines += [line for text in one.to_do for line in filled(f"{one.pack}: to do: {text}", width, 0, 2)]
-        count = sum(flaw.severity == NOTE for flaw in one.flaws)
+    for result in checked:
+        lines += [line for problem in result.problems for line in str(problem).splitlines()]
+        lines += _flaws(result.flaws, notes, width)
+        lines += [line for text in result.to_do for line in filled(f"{result.pack}: to do: {text}", width, 0, 2)]
+        count = sum(flaw.severity == NOTE for flaw in result.flaws)
         hidden += count
-        wrong = len(one.problems) + len(one.flaws) - count
+        wrong = len(result.problems) + len(result.flaws) - count
         noted = f", {counted(count, 'note')}" if count else ""
-        lines.append(f"{one.pack}: {counted(one.clauses, 'clause')}, {counted(one.examples, 'example')}, {wrong} problems{noted}")
+        lines.append(f"{result.pack}: {counted(result.clauses, 'clause')}, {counted(result.examples, 'example')}, {wrong} problems{noted}")
     for issuer in compared:
         lines += _flaws(issuer.flaws, notes, width)
         hidden += sum(flaw.severity == NOTE for flaw in issuer.flaws)
@@ -99,12 +103,12 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _ending(one: Ending, as_of: str) -> str:
+def _ending(ending: Ending, as_of: str) -> str:
     text = (
-        f"{one.issuer}, on {as_of}: of {counted(one.values, 'value')} whose support ends within {YEARS} years, "
-        f"{counted(len(one.flaws), 'dead end')}"
+        f"{ending.issuer}, on {as_of}: of {counted(ending.values, 'value')} whose support ends within {YEARS} years, "
+        f"{counted(len(ending.flaws), 'dead end')}"
     )
-    return text + (f"; search limit reached: {'; '.join(one.unfinished)}" if one.unfinished else "")
+    return text + (f"; search limit reached: {'; '.join(ending.unfinished)}" if ending.unfinished else "")
 
 
 def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
@@ -120,17 +124,17 @@ def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
                 yield from filled(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
 
 
-def _compared(one: Compared, as_of: str, width: int) -> Iterator[str]:
-    errors = sum(flaw.severity == ERROR for flaw in one.flaws)
-    ends = sum(flaw.kind == "no way out" for flaw in one.flaws)
-    noted = len(one.flaws) - errors - ends
+def _compared(compared: Compared, as_of: str, width: int) -> Iterator[str]:
+    errors = sum(flaw.severity == ERROR for flaw in compared.flaws)
+    ends = sum(flaw.kind == "no way out" for flaw in compared.flaws)
+    noted = len(compared.flaws) - errors - ends
     text = (
-        f"{one.issuer}, all documents together, on {as_of}: {errors} problems, {counted(noted, 'note')} on documents that disagree; "
-        f"{one.stuck} of {one.values} values cannot reach the best tier"
+        f"{compared.issuer}, all documents together, on {as_of}: {errors} problems, {counted(noted, 'note')} on documents that disagree; "
+        f"{compared.stuck} of {compared.values} values cannot reach the best tier"
     )
-    if one.unfinished or one.unfinished_values:
-        text += f"; search limit reached: {counted(one.unfinished, 'search')}"
-        text += "".join(f", {value}" for value in one.unfinished_values)
+    if compared.unfinished or compared.unfinished_values:
+        text += f"; search limit reached: {counted(compared.unfinished, 'search')}"
+        text += "".join(f", {value}" for value in compared.unfinished_values)
     yield from filled(text, width, 0, 2)
 
 
@@ -142,27 +146,27 @@ def render_json(found: FoundFlaws) -> str:
         "schema": SCHEMA,
         "packs": [
             {
-                "pack": one.pack,
-                "clauses": one.clauses,
-                "examples": one.examples,
-                "problems": [{"message": p.message, "place": str(p.place) if p.place else None, "hint": p.hint} for p in one.problems],
-                "flaws": [_flaw(flaw, numbers) for flaw in one.flaws],
-                "to_do": list(one.to_do),
+                "pack": result.pack,
+                "clauses": result.clauses,
+                "examples": result.examples,
+                "problems": [{"message": p.message, "place": str(p.place) if p.place else None, "hint": p.hint} for p in result.problems],
+                "flaws": [_flaw(flaw, numbers) for flaw in result.flaws],
+                "to_do": list(result.to_do),
             }
-            for one in checked
+            for result in checked
         ],
         "deep": [
             {
-                "issuer": one.issuer,
+                "issuer": result.issuer,
                 "as_of": as_of,
-                "flaws": [_flaw(flaw, numbers) for flaw in one.flaws],
-                "values_without_a_way_out": one.stuck,
-                "values": one.values,
-                "searches": one.searches,
-                "unfinished": one.unfinished,
-                "unfinished_values": list(one.unfinished_values),
+                "flaws": [_flaw(flaw, numbers) for flaw in result.flaws],
+                "values_without_a_way_out": result.stuck,
+                "values": result.values,
+                "searches": result.searches,
+                "unfinished": result.unfinished,
+                "unfinished_values": list(result.unfinished_values),
             }
-            for one in compared
+            for result in compared
         ],
         "ends": [
             {

@@ -146,15 +146,15 @@ def _with_entities(text: str) -> str:
 
 def _releases(text: str) -> list[Paragraph]:
     """Return the releases of a product file of endoflife.date as rows, in an order that does not depend on the file's."""
-    rows = [f"release {one.cycle}: " + ", ".join(f"{key} {day}" for key, day in sorted(one.days.items())) for one in entries(text)]
-    return [Paragraph(text=one, words=words_of(one), is_row=True, is_release=True) for one in sorted(rows)]
+    rows = [f"release {entry.cycle}: " + ", ".join(f"{key} {day}" for key, day in sorted(entry.days.items())) for entry in entries(text)]
+    return [Paragraph(text=row, words=words_of(row), is_row=True, is_release=True) for row in sorted(rows)]
 
 
 def follow(pack: Pack, kept: Kept, then: str | None, now: str | None, note: str = "") -> Followed:
     """Compare a document's cited text `then` (`None` if unavailable) with its current text."""
-    clauses = [one for one in pack.clauses if one.citation.document == kept.document]
+    clauses = [clause for clause in pack.clauses if clause.citation.document == kept.document]
     if now is None:
-        return Followed(pack.id, kept, GONE, tuple(Touched(one.id, "its document no longer exists") for one in clauses), (), note)
+        return Followed(pack.id, kept, GONE, tuple(Touched(clause.id, "its document no longer exists") for clause in clauses), (), note)
     new = paragraphs(now)
     old = None if then is None else new if then == now else paragraphs(then)
     front = FRONT.match(then or now)
@@ -167,9 +167,11 @@ def follow(pack: Pack, kept: Kept, then: str | None, now: str | None, note: str 
 def _compared(pack: Pack, kept: Kept, clauses: Sequence[Clause], old: Sequence[Paragraph] | None, new: Sequence[Paragraph]) -> Followed:
     if old is None:
         missing = [
-            Touched(one.id, "its quotation is not in the text") for one in clauses if _quote(one, pack) and not _holding(one, pack, new)
+            Touched(clause.id, "its quotation is not in the text")
+            for clause in clauses
+            if _quote(clause, pack) and not _holding(clause, pack, new)
         ]
-        if not missing and any(one.is_release for one in new):
+        if not missing and any(paragraph.is_release for paragraph in new):
             return Followed(pack.id, kept, NOT_COMPARED, note=_NO_DAYS.format(kept.repository))
         return Followed(
             pack.id,
@@ -179,14 +181,14 @@ def _compared(pack: Pack, kept: Kept, clauses: Sequence[Clause], old: Sequence[P
             (),
             _BY_WORDS,
         )
-    if [one.words for one in old] == [one.words for one in new]:
+    if [paragraph.words for paragraph in old] == [paragraph.words for paragraph in new]:
         return Followed(pack.id, kept, UNCHANGED)
     touched = tuple(_touched(clauses, pack, old, new))
     return Followed(pack.id, kept, CHANGED if touched else UNCHANGED, touched, tuple(_difference(old, new)))
 
 
 def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[Touched]:
-    rows_differ = {one.words for one in old if one.is_row} != {one.words for one in new if one.is_row}
+    rows_differ = {paragraph.words for paragraph in old if paragraph.is_row} != {paragraph.words for paragraph in new if paragraph.is_row}
     tables = {name for name, citation in pack.matrix_citations if clauses and citation.document == clauses[0].citation.document}
     for clause in clauses:
         before, after = _holding(clause, pack, old), _holding(clause, pack, new)
@@ -208,13 +210,13 @@ def _quote(clause: Clause, pack: Pack) -> str:
 def _holding(clause: Clause, pack: Pack, text: Sequence[Paragraph]) -> set[str]:
     """Return the paragraphs that contain a clause's quotation."""
     quote = _quote(clause, pack)
-    return {one.words for one in text if f" {quote} " in f" {one.words} "} if quote else set()
+    return {paragraph.words for paragraph in text if f" {quote} " in f" {paragraph.words} "} if quote else set()
 
 
 def _difference(old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[str]:
     """Yield the removed paragraphs with `-`, and the added ones with `+`."""
-    matcher = SequenceMatcher(None, [one.words for one in old], [one.words for one in new], autojunk=False)
+    matcher = SequenceMatcher(None, [paragraph.words for paragraph in old], [paragraph.words for paragraph in new], autojunk=False)
     for kind, first, last, start, end in matcher.get_opcodes():
         if kind != "equal":
-            yield from (f"- {one.text}" for one in old[first:last])
-            yield from (f"+ {one.text}" for one in new[start:end])
+            yield from (f"- {paragraph.text}" for paragraph in old[first:last])
+            yield from (f"+ {paragraph.text}" for paragraph in new[start:end])

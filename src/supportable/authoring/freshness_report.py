@@ -19,15 +19,17 @@ def render(report: Freshness, width: int) -> str:
     found, cloned = report.followed, {clone.repository for clone in report.clones if clone.day}
     sections = [
         list(_summary(report, width)),
-        *(list(_document(one, width)) for one in found if one.state in (CHANGED, GONE)),
+        *(list(_document(document, width)) for document in found if document.state in (CHANGED, GONE)),
         _section("Quotations that are not in their document:", _misquoted(found), width),
         _section(
             "Changed outside the cited passages. Read for new rules:",
-            [f"{one.kept.document}: {_to_see(one)}" for one in found if one.state == UNCHANGED and one.lines],
+            [f"{document.kept.document}: {_to_see(document)}" for document in found if document.state == UNCHANGED and document.lines],
             width,
         ),
         _section(
-            "Not compared:", sorted({one.note for one in found if one.state == NOT_COMPARED and one.kept.repository in cloned}), width
+            "Not compared:",
+            sorted({document.note for document in found if document.state == NOT_COMPARED and document.kept.repository in cloned}),
+            width,
         ),
         _section("Clones, oldest first. Changes after these dates are not visible:", _ages(report.clones), width),
         _clone_commands(report),
@@ -38,13 +40,14 @@ def render(report: Freshness, width: int) -> str:
 
 def _summary(report: Freshness, width: int) -> Iterator[str]:
     found = report.followed
-    number = {state: sum(one.state == state for one in found) for state in (UNCHANGED, CHANGED, GONE, NOT_COMPARED)}
+    number = {state: sum(document.state == state for document in found) for state in (UNCHANGED, CHANGED, GONE, NOT_COMPARED)}
     total = f"{counted(len(found), 'document')} of these packs are in a public repository: "
     yield from filled(
         total + ", ".join(f"{count} {state}" for state, count in number.items() if count or state != NOT_COMPARED) + ".", width
     )
-    if quotations := sum(one.quotations for one in found):
-        yield f"{quotations - sum(len(one.misquoted) for one in found)} of {counted(quotations, 'quotation')} were found in these texts."
+    if quotations := sum(document.quotations for document in found):
+        missing = sum(len(document.misquoted) for document in found)
+        yield f"{quotations - missing} of {counted(quotations, 'quotation')} were found in these texts."
     if report.unwatched:
         yield f"{counted(len(report.unwatched), 'other document')} cannot be checked by this command."
 
@@ -54,7 +57,7 @@ def _section(title: str, entries: Sequence[str], width: int) -> list[str]:
 
 
 def _misquoted(found: Sequence[Followed]) -> list[str]:
-    return [f'{wrong.clause}: "{wrong.why}"' for one in found for wrong in one.misquoted]
+    return [f'{wrong.clause}: "{wrong.why}"' for document in found for wrong in document.misquoted]
 
 
 def _ages(clones: Sequence[Clone]) -> list[str]:
@@ -73,44 +76,44 @@ def _clone_commands(report: Freshness) -> list[str]:
 
 
 def _to_read(unwatched: Sequence[Unwatched]) -> list[str]:
-    return [f"{one.read_on} {one.document} {one.address}" for one in unwatched]
+    return [f"{document.read_on} {document.document} {document.address}" for document in unwatched]
 
 
-def _document(one: Followed, width: int) -> Iterator[str]:
-    yield from filled(f"{one.state}: {one.kept.document} ({one.pack})", width, 0, 2)
-    yield from filled(f"{one.kept.repository}, {one.kept.path}{f'; {one.note}' if one.note else ''}", width, 2, 4)
-    for touched in one.touched:
+def _document(followed: Followed, width: int) -> Iterator[str]:
+    yield from filled(f"{followed.state}: {followed.kept.document} ({followed.pack})", width, 0, 2)
+    yield from filled(f"{followed.kept.repository}, {followed.kept.path}{f'; {followed.note}' if followed.note else ''}", width, 2, 4)
+    for touched in followed.touched:
         yield from filled(f"{touched.clause}: {touched.why}", width, 2, 4)
-    for line in one.lines[:LINES_MAX]:
+    for line in followed.lines[:LINES_MAX]:
         yield from filled(printable(line), width, 4, 6)
-    if len(one.lines) > LINES_MAX:
-        yield from filled(f"and {len(one.lines) - LINES_MAX} more: {_to_see(one)}", width, 4, 6)
+    if len(followed.lines) > LINES_MAX:
+        yield from filled(f"and {len(followed.lines) - LINES_MAX} more: {_to_see(followed)}", width, 4, 6)
 
 
-def _to_see(one: Followed) -> str:
+def _to_see(followed: Followed) -> str:
     """Return the command that shows the whole difference, to be run in the clone."""
-    newest = f"origin/{one.kept.branch}" if one.kept.branch else "HEAD"
-    return f"`git diff {one.kept.commit[:12]} {newest} -- {one.kept.path}`"
+    newest = f"origin/{followed.kept.branch}" if followed.kept.branch else "HEAD"
+    return f"`git diff {followed.kept.commit[:12]} {newest} -- {followed.kept.path}`"
 
 
 def render_json(report: Freshness) -> str:
     """Return the documents as JSON."""
     documents = [
         {
-            "pack": one.pack,
-            "document": one.kept.document,
-            "repository": one.kept.repository,
-            "path": one.kept.path,
-            "commit": one.kept.commit or None,
-            "state": one.state,
-            "clauses": [touched._asdict() for touched in one.touched],
-            "difference": list(one.lines),
-            "note": one.note or None,
-            "quotations": one.quotations,
-            "misquoted": [{"clause": wrong.clause, "words": wrong.why} for wrong in one.misquoted],
+            "pack": document.pack,
+            "document": document.kept.document,
+            "repository": document.kept.repository,
+            "path": document.kept.path,
+            "commit": document.kept.commit or None,
+            "state": document.state,
+            "clauses": [touched._asdict() for touched in document.touched],
+            "difference": list(document.lines),
+            "note": document.note or None,
+            "quotations": document.quotations,
+            "misquoted": [{"clause": wrong.clause, "words": wrong.why} for wrong in document.misquoted],
         }
-        for one in report.followed
+        for document in report.followed
     ]
     clones = [{**clone._asdict(), "day": clone.day or None, "command": _clone_command(clone, report.sources)} for clone in report.clones]
-    whole = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": [one._asdict() for one in report.unwatched]}
+    whole = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": [document._asdict() for document in report.unwatched]}
     return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"

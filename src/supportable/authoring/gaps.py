@@ -113,7 +113,7 @@ def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> Found
                 gaps[key] = SupportGap(provider=provider, issue=issue, gap=gap, witness=witness, groups=1, component=world.component)
             else:
                 gaps[key] = seen._replace(groups=seen.groups + 1)
-    found = sorted(gaps.values(), key=lambda one: (KINDS.index(one.gap.kind), one.issue != "yes"))
+    found = sorted(gaps.values(), key=lambda gap: (KINDS.index(gap.gap.kind), gap.issue != "yes"))
     silence, looked_at, sets = _silence(packs)
     return FoundGaps(
         gaps=(*found, *silence),
@@ -128,18 +128,22 @@ def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> Found
 
 def _kinds_named(packs: Sequence[Compiled]) -> list[Component]:
     """Return the cluster service, and a component of each other kind that a duty names."""
-    named = {kind for one in packs for clause in one.pack.clauses if clause.kind == "duty" for kind in clause.components}
+    named = {kind for pack in packs for clause in pack.pack.clauses if clause.kind == "duty" for kind in clause.components}
     found = (component_named(kind.id) for kind in component_kinds() if kind.id in named - {CLUSTER_SERVICE.id})
     return [CLUSTER_SERVICE, *(component for component in found if component is not None)]
 
 
 def silent_makers(packs: Sequence[Pack]) -> list[str]:
     """Return the cluster services whose vendor's documents were searched for, and for whose vendor no case duty is known."""
-    sought = [test for pack in packs for one in pack.looked_for for _, test in one.about if len(one.about) == 1]
-    services = [str(value) for one in sought if isinstance(one, Is) and one.field == "cluster.service" for value in one.values]
-    duties = [(one, pack) for pack in packs for one in pack.clauses if one.kind == "duty" and one.party == "cluster-vendor"]
+    sought = [test for pack in packs for entry in pack.looked_for for _, test in entry.about if len(entry.about) == 1]
+    services = [str(value) for test in sought if isinstance(test, Is) and test.field == "cluster.service" for value in test.values]
+    duties = [(clause, pack) for pack in packs for clause in pack.clauses if clause.kind == "duty" and clause.party == "cluster-vendor"]
     made = {service: witness_of((("cluster.service", service),)) for service in services if service != "other"}
-    return [name for name, one in made.items() if all(outcome_of(duty, one, pack.matrices) == NOT_APPLICABLE for duty, pack in duties)]
+    return [
+        name
+        for name, deployment in made.items()
+        if all(outcome_of(duty, deployment, pack.matrices) == NOT_APPLICABLE for duty, pack in duties)
+    ]
 
 
 _Truths = tuple[Truth, Truth]
@@ -155,7 +159,7 @@ class _World:
     def __init__(self, packs: Sequence[Compiled], component: Component) -> None:
         self.packs, self.component = packs, component
         # Acts without a known effect cannot resolve a case, and their conditions would only multiply the combinations.
-        self.texts = [(one.pack, list(_duties_in(one.pack, component))) for one in packs]
+        self.texts = [(pack.pack, list(_duties_in(pack.pack, component))) for pack in packs]
         self.compiled = [compile_pack(pack._replace(clauses=tuple(clauses))) for pack, clauses in self.texts if clauses]
         # From another issuer's packs only vendor duties count: its customers and support are not parties to this case.
         self.clauses = [(pack.issuer, clause) for pack, own in self.texts for clause in own]
@@ -181,7 +185,7 @@ class _World:
         return len(self.systems[issuer]) * prod(map(len, self._further(issuer)))
 
     def _further(self, issuer: str) -> list[Facts]:
-        return [tuple((name, one) for one in values) for name, values in self.values[issuer].items() if name not in OF_A_SYSTEM]
+        return [tuple((name, value) for value in values) for name, values in self.values[issuer].items() if name not in OF_A_SYSTEM]
 
     def duties(self, issuer: str, facts: Facts) -> tuple[Duty, ...]:
         """Return the duties of a deployment when an issuer is the support provider."""
@@ -196,7 +200,7 @@ class _World:
 
     def _truths(self, deployment: Deployment) -> list[Truth]:
         listings = listings_of(deployment)
-        codes = (code for one in self.compiled for code in one.run(deployment.values, listings).outcomes)
+        codes = (code for compiled in self.compiled for code in compiled.run(deployment.values, listings).outcomes)
         return [TRUE if code == APPLIES else FALSE if code == NOT_APPLICABLE else UNKNOWN for code in codes]
 
     def speaks(self, issuer: str, facts: Facts) -> bool:
@@ -204,7 +208,7 @@ class _World:
         involved = involved_issuers()
         if issuer in involved and not any(fits(when, dict(facts)) for when in involved[issuer]):
             return False
-        return any(verdict.applies for verdict in judge(witness_of(facts), [one for one in self.packs if one.pack.issuer == issuer]))
+        return any(verdict.applies for verdict in judge(witness_of(facts), [pack for pack in self.packs if pack.pack.issuer == issuer]))
 
     def gaps(self, issuer: str, duties: tuple[Duty, ...]) -> dict[_Key, Gap]:
         """Return the gaps that the duties leave, for an issue that is related to the workload and for one that is not."""
@@ -217,15 +221,15 @@ class _World:
         """Return the facts without those that the gap does not need, and the gap as it is then."""
         duties = self.duties(issuer, facts)
         kept, gap = facts, self.gaps(issuer, duties)[key]
-        cited = [one for one in duties if one.clause in gap.clauses]
+        cited = [duty for duty in duties if duty.clause in gap.clauses]
         # Drop the last facts first: the fewest clauses read them.
         for fact in reversed(facts):
-            fewer = tuple(one for one in kept if one != fact)
+            fewer = tuple(other for other in kept if other != fact)
             if fact[0] in NEEDED or not self.speaks(issuer, fewer):
                 continue
             duties = self.duties(issuer, fewer)
             # A witness keeps the facts that make the cited clauses apply, such as the hypervisor for VMware's.
-            found = self.gaps(issuer, duties).get(key) if all(one in duties for one in cited) else None
+            found = self.gaps(issuer, duties).get(key) if all(duty in duties for duty in cited) else None
             if found is not None:
                 kept, gap = fewer, found
         return kept, gap
@@ -240,11 +244,11 @@ def _duties_in(pack: Pack, component: Component) -> Iterator[Clause]:
 
 
 def _truths(duties: tuple[Duty, ...]) -> tuple[_Truths, ...]:
-    return tuple((one.applies, one.when_removed) for one in duties)
+    return tuple((duty.applies, duty.when_removed) for duty in duties)
 
 
 def _gaps(duties: tuple[Duty, ...]) -> Iterator[tuple[_Key, Gap]]:
-    duties = tuple(one for one in duties if one.applies is not FALSE)
+    duties = tuple(duty for duty in duties if duty.applies is not FALSE)
     for gap in support_gaps(explore(duties), duties):
         yield _key("yes", gap), gap
     # An unrelated issue is a separate gap only if a clause makes that distinction from the start.
@@ -273,25 +277,27 @@ def _domains(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Value | 
 def _systems(values: Mapping[str, tuple[Value | _Absent, ...]]) -> list[Facts]:
     """Return the possible systems with these values. A field with no compatible value stays unknown."""
     systems: list[Facts] = [()]
-    for name in (one for one in values if one in OF_A_SYSTEM):
+    for name in (value for value in values if value in OF_A_SYSTEM):
         # The representative of unnamed values may be compatible with nothing, so add `other`. Newer releases come first.
         choice = dict.fromkeys((*values[name], "other") if name in NEEDED else reversed(values[name]))
-        longer = [(one, [(*one, (name, value)) for value in choice if is_possible({**dict(one), name: value})]) for one in systems]
-        systems = [system for one, many in longer for system in many or [one]]
+        longer = [
+            (system, [(*system, (name, value)) for value in choice if is_possible({**dict(system), name: value})]) for system in systems
+        ]
+        systems = [system for shorter, many in longer for system in many or [shorter]]
     return systems
 
 
 def _silence(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int, int]:
     """Return the deployments that no document covers as one gap, smallest first, with the numbers of sets checked and in total."""
-    clauses = [(clause, one.pack) for one in packs for clause in one.pack.clauses if clause.kind == "requirement"]
+    clauses = [(clause, pack.pack) for pack in packs for clause in pack.pack.clauses if clause.kind == "requirement"]
     values = _domains(clauses)
     silent: list[Facts] = []
     base = [tuple(zip(NEEDED, pair, strict=True)) for pair in product(*(values[name] for name in NEEDED))]
-    base = [one for one in base if is_possible(dict(one))]
+    base = [start for start in base if is_possible(dict(start))]
     further = list(_further_facts(values))
     sets = len(further) * len(base)
-    for facts in islice(((*one, *more) for more in further for one in base), SILENT_MAX):
-        if any(set(one) <= set(facts) for one in silent):
+    for facts in islice(((*start, *more) for more in further for start in base), SILENT_MAX):
+        if any(set(known) <= set(facts) for known in silent):
             continue
         if not any(verdict.applies for verdict in judge(witness_of(facts), packs)):
             silent.append(facts)

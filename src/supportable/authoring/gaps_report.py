@@ -48,19 +48,19 @@ def render(
         lines += ["", *_makers(makers, packs, width)]
     if not_found:
         lines += ["", *filled("Cluster software vendors' documents that were searched for and not found:", width, 0, 0)]
-        lines += [line for one in not_found for line in filled(f"- {one}", width, 2, 4)]
-    for number, one in enumerate(found.gaps, 1):
-        lines += ["", *_gap(number, one, sources, width)]
+        lines += [line for text in not_found for line in filled(f"- {text}", width, 2, 4)]
+    for number, gap in enumerate(found.gaps, 1):
+        lines += ["", *_gap(number, gap, sources, width)]
     return "\n".join([*lines, "", *filled(f"checked: {_looked_at(found)}", width, 0, 0)]) + "\n"
 
 
 def _makers(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
-    names = ", ".join(name_of_value("cluster.service", one) for one in makers)
+    names = ", ".join(name_of_value("cluster.service", maker) for maker in makers)
     yield from filled(
         f"Responsibilities: no published policy was found from the vendors of {names}. Agree on them by contract.", width, 0, 0
     )
     for pack in packs:
-        for clause in (one for one in pack.clauses if one.kind == "responsibility" and one.party == "cluster-vendor"):
+        for clause in (clause for clause in pack.clauses if clause.kind == "responsibility" and clause.party == "cluster-vendor"):
             yield from filled(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
 
 
@@ -74,24 +74,26 @@ def _looked_at(found: FoundGaps) -> str:
     )
 
 
-def _gap(number: int, one: SupportGap, sources: Mapping[str, Pack], width: int) -> Iterator[str]:
-    system = " with ".join(name_of_value(field, str(value)) for field, value in one.witness if field in NEEDED)
-    about = "" if one.component == CLUSTER_SERVICE else f", in a case about {one.component.name}"
-    yield from filled(f"{number}. {one.gap.kind}: {system}{about}", width, 0, 3)
-    yield from filled(one.gap.why, width, 3, 3)
-    if one.issue:
-        groups = f"in {counted(one.groups, 'group')} of deployments"
-        yield from filled(f"{issuer_name(one.provider)} as the support provider, an issue {RELATED[one.issue]}; {groups}", width, 3, 3)
-    if one.gap.course:
+def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], width: int) -> Iterator[str]:
+    system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
+    about = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
+    yield from filled(f"{number}. {support_gap.gap.kind}: {system}{about}", width, 0, 3)
+    yield from filled(support_gap.gap.why, width, 3, 3)
+    if support_gap.issue:
+        groups = f"in {counted(support_gap.groups, 'group')} of deployments"
+        yield from filled(
+            f"{issuer_name(support_gap.provider)} as the support provider, an issue {RELATED[support_gap.issue]}; {groups}", width, 3, 3
+        )
+    if support_gap.gap.course:
         yield from filled("after", width, 3, 3)
-        yield from course_lines(one.gap.course, width, 5)
-    for clause in one.gap.clauses:
+        yield from course_lines(support_gap.gap.course, width, 5)
+    for clause in support_gap.gap.clauses:
         quote, place = cited(clause, sources[clause.id])
         yield from filled(f'"{quote}"' if quote else clause.says, width, 3, 4)
         yield from filled(f"{place}; {clause.id}", width, 3, 5)
     yield from filled("example deployment:", width, 3, 3)
-    yield from (f"     {line}" for line in witness_file(one, number).splitlines())
-    for other in one.others:
+    yield from (f"     {line}" for line in witness_file(support_gap, number).splitlines())
+    for other in support_gap.others:
         yield from filled(f"also: {in_short(other)}", width, 3, 5)
 
 
@@ -113,21 +115,21 @@ def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), 
         },
         "gaps": [
             {
-                "kind": one.gap.kind,
-                "why": one.gap.why,
-                "provider": one.provider or None,
-                "component": one.component.id,
-                "issue": RELATED.get(one.issue),
-                "groups": one.groups,
-                "course": course_of(one.gap.course),
-                "clauses": [clause_of(clause) for clause in one.gap.clauses],
+                "kind": gap.gap.kind,
+                "why": gap.gap.why,
+                "provider": gap.provider or None,
+                "component": gap.component.id,
+                "issue": RELATED.get(gap.issue),
+                "groups": gap.groups,
+                "course": course_of(gap.gap.course),
+                "clauses": [clause_of(clause) for clause in gap.gap.clauses],
                 "witness": {
-                    "facts": _plain(one.witness),
-                    "deployment_file": witness_file(one, number),
+                    "facts": _plain(gap.witness),
+                    "deployment_file": witness_file(gap, number),
                 },
-                "others": [_plain(other) for other in one.others],
+                "others": [_plain(other) for other in gap.others],
             }
-            for number, one in enumerate(found.gaps, 1)
+            for number, gap in enumerate(found.gaps, 1)
         ],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"

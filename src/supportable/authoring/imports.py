@@ -72,7 +72,7 @@ def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
     if not found:
         raise UsageError(f"the pack `{name}` contains no imported life cycle", None, "create one with `supportable policy import-dates`")
     entered = [row.dates.published for table in pack.matrices for row in table.rows if row.dates.published]
-    updated = max(entered or [one.published or one.retrieved or "" for one in pack.documents])[:10]
+    updated = max(entered or [document.published or document.retrieved or "" for document in pack.documents])[:10]
     files: dict[str, str] = {}
     lines = []
     for product, rows in found.items():
@@ -100,7 +100,9 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
     rows = read_rows(path, problems)
     entries = parse_entries(mapping, rows, problems) if mapping is not None and not problems else ()
     if problems or mapping is None:
-        raise CatalogueError(one._replace(place=one.place if one.place and one.place.file else Place(path.name)) for one in problems)
+        raise CatalogueError(
+            problem._replace(place=problem.place if problem.place and problem.place.file else Place(path.name)) for problem in problems
+        )
     name = folder.resolve().name
     files = catalogue_packs.pack_files(name, mapping, entries, retrieved)
     run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
@@ -117,7 +119,7 @@ def _check_documents(lives: Sequence[LifeCycle]) -> None:
     """Raise `LifeCycleError` for problems that appear only when single-release documents are combined."""
     for life in lives:
         named = [(row.release, row.service_pack) for row in life.rows]
-        twice = next((row.cycle for row, one in zip(life.rows, named, strict=True) if named.count(one) > 1), None)
+        twice = next((row.cycle for row, release in zip(life.rows, named, strict=True) if named.count(release) > 1), None)
         file = Place(f"{life.product.name}@*.json")
         if twice is not None:
             raise LifeCycleError([Problem(f"two documents describe the release `{twice}`", file, "keep one of them")])
@@ -152,6 +154,6 @@ def _told(lives: Sequence[LifeCycle], folder: Path, examples: int) -> str:
             lines.append(f"  each date counts as known from the oldest commit that contains it: {known[0]} to {known[-1]}")
         if life.cut_off:
             lines.append("  the clone is shallow, so these dates may be too late; run `git fetch --unshallow`")
-        lines += [f"  skipped: {one.place}: `{one.cycle}`: {one.reason}" for one in life.left_out]
+        lines += [f"  skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for skipped in life.left_out]
     lines.append(f"wrote the pack `{folder}` ({examples} examples); use it with `--pack {folder}`")
     return "\n".join(lines) + "\n"

@@ -34,7 +34,7 @@ def systems_coverage(packs: Sequence[Path | str], form: str, width: int, cache: 
 
     found = typical_systems(packs, cache)
     report = systems_report.render_json(found) if form == "json" else systems_report.render(found, width)
-    return report, not any(one.unexplained for one in found)
+    return report, not any(outcome.unexplained for outcome in found)
 
 
 def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> str:
@@ -61,7 +61,7 @@ def followed(names: Sequence[str], packs: Sequence[Path | str], sources: Path | 
                 unwatched.append(Unwatched(document.retrieved, pack.id, document.id, document.title, document.address))
     clones = [
         Clone(repository, documents, checkout.day("HEAD") if (checkout := checkout_of(repository, checkouts)) else "")
-        for repository, documents in sorted(Counter(one.kept.repository for one in found).items())
+        for repository, documents in sorted(Counter(document.kept.repository for document in found).items())
     ]
     return Freshness(found, sorted(unwatched), clones, str(sources or "sources"))
 
@@ -91,6 +91,6 @@ def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path |
     from supportable.authoring import freshness_report
 
     found = followed(names, packs, sources)
-    states = {CHANGED if one.misquoted else one.state for one in found.followed}
-    worst = next((one for one in (GONE, CHANGED, NOT_COMPARED) if one in states), UNCHANGED)
+    states = {CHANGED if document.misquoted else document.state for document in found.followed}
+    worst = next((state for state in (GONE, CHANGED, NOT_COMPARED) if state in states), UNCHANGED)
     return (freshness_report.render_json(found) if form == "json" else freshness_report.render(found, width)), worst

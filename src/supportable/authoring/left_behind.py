@@ -27,7 +27,7 @@ def left_behind(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], shipped: Co
     selected = [select(pack, (), day, day) for pack in packs]
     severity = {pack.id: ERROR if pack.id in shipped else NOTE for pack in packs}
     holder = {clause.id: pack.id for pack in selected for clause in pack.clauses}
-    looked_for = [one for own in upkeep.values() for one in own.looked_for]
+    looked_for = [entry for own in upkeep.values() for entry in own.looked_for]
     found: dict[str, list[Flaw]] = {pack.id: [] for pack in packs}
     for flaw in (*release_gaps(selected, looked_for), *table_gaps(selected, looked_for, severity)):
         found[holder[flaw.clauses[0]]].append(flaw)

@@ -36,7 +36,7 @@ def examples_of(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
     newest = max(row.known or "" for row in life.rows)
     if not newest:
         return found
-    found = {kind: [_known_on(newest, one) for one in many] for kind, many in found.items()}
+    found = {kind: [_known_on(newest, example) for example in many] for kind, many in found.items()}
     for kind, known, example in _of_knowing(life, over_releases(current, retrieved), retrieved):
         found[kind].append(_known_on(known, example))
     return found
@@ -79,10 +79,12 @@ def _of_ends(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
     unknown += [_example(life, _end(row), row) for row in over_releases(life, retrieved)]
     packs = {row.release: row for row in sorted(life.rows, key=lambda row: row.until or "9999-12-31") if row.service_pack is not None}
     for release, row in packs.items():
-        most = max(one.service_pack or 0 for one in life.rows if one.release == release)
+        most = max(row.service_pack or 0 for row in life.rows if row.release == release)
         unknown.append(_example(life, row.until or retrieved, row._replace(service_pack=most + 1)))
     if not life.product.workload:
-        unknown += [_example(life, day, last._replace(release=one.release, service_pack=None)) for one in life.left_out if one.release]
+        unknown += [
+            _example(life, day, last._replace(release=skipped.release, service_pack=None)) for skipped in life.left_out if skipped.release
+        ]
         if ended is not None:
             fails.append(_example(life, day, ended, beside=last))
             fails.append(_example(life, day, ended, beside=last._replace(release="none", service_pack=None)))

@@ -42,8 +42,8 @@ def entries(text: str) -> list[Entry]:
     tree = read_marked(front[1].encode(), "front matter")[0] if front else None
     releases = tree.get("releases") if isinstance(tree, Table) else None
     found = []
-    for one in releases.items if isinstance(releases, Items) else ():
-        said = {key.text: value.text for key, value in one.pairs if isinstance(value, Scalar)} if isinstance(one, Table) else {}
+    for release in releases.items if isinstance(releases, Items) else ():
+        said = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)} if isinstance(release, Table) else {}
         days = {key: text for key, text in said.items() if (is_day(text) or text in ("true", "false")) and not key.startswith("latest")}
         if "releaseCycle" in said:
             found.append(Entry(said["releaseCycle"], said.get("releaseLabel", ""), days))
@@ -55,14 +55,19 @@ def with_history(life: LifeCycle, revisions: Iterable[tuple[str, str]], otherwis
 
     It is unchanged if no revision names any of its releases.
     """
-    seen = [one for day, text in revisions for entry in entries(text) for one in _seen(life.product, entry, day)]
+    seen = [sighting for day, text in revisions for entry in entries(text) for sighting in _seen(life.product, entry, day)]
     if not seen:
         return life
     rows = []
     for row in life.rows:
-        own = [one for one in seen if _is_of(one, row)]
-        known = min((one.day for one in own if row.until is None or row.until in one.ends), default=otherwise)
-        sold = (one.day for one in own for end in one.ends if at_most(end, row.until, life.product.addition_years) == row.added_until)
+        own = [sighting for sighting in seen if _is_of(sighting, row)]
+        known = min((sighting.day for sighting in own if row.until is None or row.until in sighting.ends), default=otherwise)
+        sold = (
+            sighting.day
+            for sighting in own
+            for end in sighting.ends
+            if at_most(end, row.until, life.product.addition_years) == row.added_until
+        )
         rows.append(row._replace(known=known, added_known=max(known, min(sold, default=otherwise)) if row.added_until else None))
     return life._replace(rows=tuple(rows))
 
@@ -77,7 +82,7 @@ def _seen(product: Product, entry: Entry, day: str) -> list[_Seen]:
     return [_Seen(day, *named, ends)] if named else []
 
 
-def _is_of(one: _Seen, row: Cell) -> bool:
+def _is_of(sighting: _Seen, row: Cell) -> bool:
     """Whether an entry describes a row. An entry without a service pack covers all that were released by then."""
-    whole = one.service_pack is None and (not row.service_pack or (row.since or "") <= one.day)
-    return one.release == row.release and (whole or one.service_pack == row.service_pack)
+    whole = sighting.service_pack is None and (not row.service_pack or (row.since or "") <= sighting.day)
+    return sighting.release == row.release and (whole or sighting.service_pack == row.service_pack)

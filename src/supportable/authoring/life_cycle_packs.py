@@ -87,7 +87,7 @@ def _endings(life: LifeCycle) -> list[_Ending]:
     first = _PRODUCT_ALONE if life.product.product_alone else after or "ended"
     endings = [_Ending(table="releases", clause="within-life-cycle", says="within its life cycle", tier=first, rows=life.rows)]
     if after is not None and after != _WITHOUT_END:
-        rows = tuple(one for row in life.rows for one in _to_last_day(row))
+        rows = tuple(part for row in life.rows for part in _to_last_day(row))
         # Without an announced end date there is nothing to evaluate.
         if any(row.until is not None for row in rows):
             endings.append(
@@ -120,7 +120,7 @@ def _sells(life: LifeCycle) -> bool:
 
 def _head(name: str, lives: Sequence[LifeCycle], retrieved: str, published: str | None, revision: str | None) -> str:
     titles = ", ".join(life.product.title for life in lives)
-    after = {one for one in map(_after, lives) if one is not None}
+    after = {tier for tier in map(_after, lives) if tier is not None}
     ended = _ENDED.format(why=_ENDED_AFTER_WHY if after - {_WITHOUT_END} else _ENDED_WHY)
     text = f"""\
 {MADE_BY}
@@ -137,8 +137,8 @@ tiers:
     level: full
     why: The data names a day until which the release is supported, or none, and that day has not passed.
 {_tier(_PRODUCT_ALONE) if any(life.product.product_alone for life in lives) else ""}\
-{"".join(_tier(one) for one in sorted(after))}\
-{ended if any(one.tier == "ended" for life in lives for one in _endings(life)) else ""}
+{"".join(_tier(tier) for tier in sorted(after))}\
+{ended if any(ending.tier == "ended" for life in lives for ending in _endings(life)) else ""}
 documents:
 """
     for life in lives:
@@ -178,7 +178,7 @@ def _note(life: LifeCycle) -> str:
     if any(row.known for row in life.rows):
         note += " Each end counts as known from the oldest commit that has it."
     if life.left_out:
-        note += f" Left out: {', '.join(one.cycle for one in life.left_out)}."
+        note += f" Left out: {', '.join(skipped.cycle for skipped in life.left_out)}."
     return note
 
 
@@ -214,7 +214,7 @@ def _matrix(life: LifeCycle, ending: _Ending, retrieved: str) -> str:
 
 def _additions(life: LifeCycle) -> str:
     sold = [(row, day_after(row.until)) for row in life.rows if row.until is not None and row.added_until is not None]
-    rows = [(one, since, one.until) for row, since in sold for one in _to_last_day(row)]
+    rows = [(part, since, part.until) for row, since in sold for part in _to_last_day(row)]
     lines = [
         MADE_BY,
         f"matrix: {_document(life)}.additions",
@@ -255,7 +255,7 @@ def _beginnings(life: LifeCycle) -> str:
 def _rows(life: LifeCycle, rows: Sequence[tuple[Cell, str | None, str | None]]) -> list[str]:
     release, pack = _fields(life)
     columns = [release, *([pack] if any(row.service_pack is not None for row, _, _ in rows) else [])]
-    return [f"columns: [{', '.join(columns)}]", "rows:", *(_row(life, *one) for one in rows)]
+    return [f"columns: [{', '.join(columns)}]", "rows:", *(_row(life, *row) for row in rows)]
 
 
 def _row(life: LifeCycle, row: Cell, since: str | None, until: str | None, *more: str) -> str:
@@ -273,7 +273,7 @@ def _fields(life: LifeCycle) -> tuple[str, str]:
 
 
 def _clauses(life: LifeCycle, retrieved: str) -> str:
-    named = [row.release for row in life.rows] + [one.release for one in life.left_out if one.release is not None]
+    named = [row.release for row in life.rows] + [skipped.release for skipped in life.left_out if skipped.release is not None]
     releases = ", ".join(dict.fromkeys(named))
     workload = life.product.workload
     applies = f"{{workload.product: {workload}}}" if workload else f"{{some: {{nodes: {{nodes.os.release: [{releases}]}}}}}}"
@@ -298,7 +298,7 @@ def _clauses(life: LifeCycle, retrieved: str) -> str:
             "    examples:",
         ]
         for kind, examples in examples_of(life._replace(rows=ending.rows), retrieved).items():
-            lines += [f"      {kind}:", *(f"        - {one}" for one in examples)]
+            lines += [f"      {kind}:", *(f"        - {example}" for example in examples)]
     if _sells(life):
         limits = _and(life.product.limits)
         lines += [

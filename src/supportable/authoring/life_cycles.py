@@ -102,11 +102,11 @@ def _life_cycle(
         return None
     found: list[Cell] = []
     left_out: list[LeftOut] = []
-    for one in releases.items:
-        if not isinstance(one, Table):
-            problems.say("a release must be a mapping", one.place, f"write `- {shape.cycle}: ...`")
+    for item in releases.items:
+        if not isinstance(item, Table):
+            problems.say("a release must be a mapping", item.place, f"write `- {shape.cycle}: ...`")
             continue
-        _release(one, product, shape, found, left_out, problems)
+        _release(item, product, shape, found, left_out, problems)
     if product is None or problems:
         return None
     rows = numbered(found)

@@ -67,11 +67,11 @@ def policy_lint(
     own = list(zip(folders, found, _upkeep(folders, found), strict=True))
     checked = [_checked(pack, folder) for folder, pack, _ in own]
     unread = _unread_topics(folders, found, packs, base=not names)
-    checked = [one._replace(flaws=(*one.flaws, *map(unread_flaw, topics))) for one, topics in zip(checked, unread, strict=True)]
+    checked = [result._replace(flaws=(*result.flaws, *map(unread_flaw, topics))) for result, topics in zip(checked, unread, strict=True)]
     if notes or any(folder.parent == SHIPPED for folder in folders):
         behind = _left_behind(own, packs, support_on)
-        checked = [one._replace(flaws=(*one.flaws, *behind.get(one.pack, ()))) for one in checked]
-    issuers = [[pack for pack in found if pack.issuer == one] for one in dict.fromkeys(pack.issuer for pack in found)]
+        checked = [result._replace(flaws=(*result.flaws, *behind.get(result.pack, ()))) for result in checked]
+    issuers = [[pack for pack in found if pack.issuer == issuer] for issuer in dict.fromkeys(pack.issuer for pack in found)]
     everything = flaws_report.FoundFlaws(
         checked, [_compared(own, as_of) for own in issuers if deep], [_ending(own, as_of) for own in issuers if ends], as_of
     )
@@ -107,7 +107,7 @@ def _checked(pack: Pack, folder: Path) -> Checked:
     flaws += [*_wordless(pack), *_unknown_questions(pack), *missing_examples(pack), *default_flaws(folder.absolute().name, defaults())]
     flaws += [*phrase_flaws(folder.absolute().name), *wording_flaws(pack, ERROR if folder.parent == SHIPPED else NOTE)]
     # The clause for a tier may be among the sentences that are not encoded yet.
-    flaws = [one._replace(severity=NOTE) if left and one.kind == "no clause leads there" else one for one in flaws]
+    flaws = [flaw._replace(severity=NOTE) if left and flaw.kind == "no clause leads there" else flaw for flaw in flaws]
     return Checked(
         pack=pack.id,
         clauses=len(pack.clauses) + len(pack.topic_rules),
@@ -131,29 +131,29 @@ def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
 
 def _wordless(pack: Pack) -> Iterator[Flaw]:
     """Yield the requirements that lack `failed` or `fix`."""
-    for one in pack.clauses:
-        missing = [f"`{name}`" for name, text in (("failed", one.failed), ("fix", one.fix)) if not text]
-        if one.kind == "requirement" and missing:
+    for clause in pack.clauses:
+        missing = [f"`{name}`" for name, text in (("failed", clause.failed), ("fix", clause.fix)) if not text]
+        if clause.kind == "requirement" and missing:
             hint = "describe the problem and its fix, in one sentence each"
             yield Flaw(
                 severity=NOTE,
                 kind="no words for a failure",
-                message=f"`{one.id}` has no {' and no '.join(missing)}",
+                message=f"`{clause.id}` has no {' and no '.join(missing)}",
                 hint=hint,
-                place=one.place,
-                clauses=(one.id,),
+                place=clause.place,
+                clauses=(clause.id,),
             )
 
 
 def _upkeep(folders: Sequence[Path], packs: Sequence[Pack]) -> list[Upkeep]:
     """Return the upkeep of each pack, or raise `PackError` with the problems of all."""
-    return of_each(zip(folders, packs, strict=True), lambda one: load_upkeep(*one))
+    return of_each(zip(folders, packs, strict=True), lambda pair: load_upkeep(*pair))
 
 
 def _left_behind(own: Sequence[tuple[Path, Pack, Upkeep]], packs: Sequence[Path | str], day: str) -> dict[str, list[Flaw]]:
     """Return the outdated parts of each pack, judged against `own`, the built-in packs and `packs` together."""
     names = {folder.resolve().name for folder, _, _ in own}
-    folders = [folder for folder in pack_folders(tuple(Path(one) for one in packs)) if folder.resolve().name not in names]
+    folders = [folder for folder in pack_folders(tuple(Path(pack) for pack in packs)) if folder.resolve().name not in names]
     others = of_each(folders, without_examples)
     every = [*own, *zip(folders, others, _upkeep(folders, others), strict=True)]
     shipped = [pack.id for folder, pack, _ in every if folder.parent == SHIPPED]

@@ -138,9 +138,9 @@ def _of_matrix(matrix: Matrix) -> Iterator[tuple[Matrix, str]]:
         rest = (*matrix.rows[:number], *matrix.rows[number + 1 :])
         yield matrix._replace(rows=rest), f"row {row.id} dropped"
         for changed, change in _of_row(row):
-            hidden = changed.dates.published != row.dates.published and any(_hides(one, changed, row) for one in rest)
-            hidden = hidden or any(_outlived(one, changed, row) for one in rest)
-            if not hidden and not any(_rules_out_anyway(one, changed, row) for one in rest):
+            hidden = changed.dates.published != row.dates.published and any(_hides(other, changed, row) for other in rest)
+            hidden = hidden or any(_outlived(other, changed, row) for other in rest)
+            if not hidden and not any(_rules_out_anyway(other, changed, row) for other in rest):
                 yield matrix._replace(rows=(*matrix.rows[:number], changed, *matrix.rows[number + 1 :])), f"row {row.id}: {change}"
 
 

@@ -26,13 +26,13 @@ SCHEMA = "supportable/packs/1"
 
 def render_json(packs: Iterable[Pack]) -> str:
     """Return packs as one JSON document."""
-    return json.dumps({"schema": SCHEMA, "packs": [pack_values(one) for one in packs]}, indent=2, ensure_ascii=False) + "\n"
+    return json.dumps({"schema": SCHEMA, "packs": [pack_values(pack) for pack in packs]}, indent=2, ensure_ascii=False) + "\n"
 
 
 def render_html(packs: Iterable[Pack]) -> str:
     """Return packs as one page, with their tables as tables."""
     packs = list(packs)
-    values = [pack_values(one) for one in packs]
+    values = [pack_values(pack) for pack in packs]
     title = values[0]["subject"] if len(values) == 1 else "Support policies"
     return page(
         "authoring/packs_page.html.jinja",
@@ -45,7 +45,7 @@ def render_html(packs: Iterable[Pack]) -> str:
 
 
 def _tier(leaves: str | None, pack: dict[str, Any]) -> str:
-    return next((f"{one['label']} ({one['level']})" for one in pack["tiers"] if one["id"] == leaves), "")
+    return next((f"{tier['label']} ({tier['level']})" for tier in pack["tiers"] if tier["id"] == leaves), "")
 
 
 def pack_values(pack: Pack) -> dict[str, Any]:
@@ -57,11 +57,14 @@ def pack_values(pack: Pack) -> dict[str, Any]:
         "issuer": pack.issuer,
         "subject": pack.subject,
         "revision": pack.revision,
-        "tiers": [{"id": one.id, "label": one.label, "level": one.level.word, "why": one.why} for one in pack.tiers],
-        "documents": [one._asdict() for one in pack.documents],
-        "clauses": [_clause(one) for one in pack.clauses],
+        "tiers": [{"id": tier.id, "label": tier.label, "level": tier.level.word, "why": tier.why} for tier in pack.tiers],
+        "documents": [document._asdict() for document in pack.documents],
+        "clauses": [_clause(clause) for clause in pack.clauses],
         "topic_clauses": [_topic_clause(*pair) for pair in zip(rules, all_topic_clauses(pack), strict=True)],
-        "tables": [{**_table(one), "document": citations[one.id].document, "section": citations[one.id].section} for one in pack.matrices],
+        "tables": [
+            {**_table(matrix), "document": citations[matrix.id].document, "section": citations[matrix.id].section}
+            for matrix in pack.matrices
+        ],
     }
 
 
@@ -80,7 +83,7 @@ def _clause(clause: Clause) -> dict[str, Any]:
         "modality": clause.modality or None,
         "act": clause.act or None,
         "fix": clause.fix or None,
-        "yields_to": [one.clause for one in clause.yields_to],
+        "yields_to": [other.clause for other in clause.yields_to],
         "from": clause.dates.since,
         "until": clause.dates.until,
         "digest": clause.digest,
@@ -99,10 +102,10 @@ def _topic_clause(rule: TopicRule, clause: Clause) -> dict[str, Any]:
 
 def _table(table: Matrix) -> dict[str, Any]:
     rows = [
-        {"id": one.id, "listed": one.listed, "from": one.dates.since, "until": one.dates.until, "cells": _cells(one)} for one in table.rows
+        {"id": row.id, "listed": row.listed, "from": row.dates.since, "until": row.dates.until, "cells": _cells(row)} for row in table.rows
     ]
     return {"id": table.id, "columns": list(table.columns), "rows": rows}
 
 
 def _cells(row: Row) -> list[str | None]:
-    return [None if one is None else cell_in_words(one) for one in row.cells]
+    return [None if cell is None else cell_in_words(cell) for cell in row.cells]

@@ -46,7 +46,7 @@ def without_examples(folder: Path) -> Pack:
 def named_folders(names: Sequence[str], packs: Sequence[Path | str]) -> list[Path]:
     """Return the folders that names or folders of packs stand for (all when none is named); raise `UsageError` for an unknown one."""
     folders = {Path(name).resolve().name: Path(name) for name in names if (Path(name) / "pack.yaml").is_file()}
-    every = {folder.resolve().name: folder for folder in pack_folders(tuple(Path(one) for one in [*packs, *folders.values()]))}
+    every = {folder.resolve().name: folder for folder in pack_folders(tuple(Path(path) for path in [*packs, *folders.values()]))}
     wanted = [Path(name).resolve().name if Path(name) in folders.values() else name for name in names]
     for name in wanted:
         if name not in every:
@@ -99,7 +99,7 @@ def policy_coverage(document: str | None, source: Path, packs: Sequence[Path | s
     wanted = document or source.stem
     loaded = whole_packs(packs, ())
     for pack in loaded:
-        if wanted in [one.id for one in pack.documents]:
+        if wanted in [document.id for document in pack.documents]:
             rows = coverage(pack, wanted, text)
             if not rows:
                 raise UsageError(f"`{source}` contains no sentences", None, "specify a file with the text of the document")
@@ -122,18 +122,18 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
 
     compiled = prepare(whole_packs(packs, ()), documents, as_of, as_of)
     found = find_gaps(compiled)
-    missing = [] if documents else not_found_of_makers(one.pack for one in compiled)
-    makers = [] if documents else silent_makers([one.pack for one in compiled])
+    missing = [] if documents else not_found_of_makers(selected.pack for selected in compiled)
+    makers = [] if documents else silent_makers([selected.pack for selected in compiled])
     if form == "json":
         report = gaps_report.render_json(found, as_of, not_found=missing, makers=makers)
     else:
-        report = gaps_report.render(found, [one.pack for one in compiled], as_of, width, not_found=missing, makers=makers)
+        report = gaps_report.render(found, [selected.pack for selected in compiled], as_of, width, not_found=missing, makers=makers)
     return Gaps(report, {gaps_report.name_of(number): gaps_report.witness_file(gap, number) for number, gap in enumerate(found.gaps, 1)})
 
 
 def not_found_of_makers(packs: Iterable[Pack]) -> list[str]:
     """Return the documents about a cluster software that were searched for and not found."""
-    return [one.text for pack in packs for one in pack.looked_for if [field for field, _ in one.about] == ["cluster.service"]]
+    return [entry.text for pack in packs for entry in pack.looked_for if [field for field, _ in entry.about] == ["cluster.service"]]
 
 
 SCHEMAS = ("deployment", "pack", "verdict", "packet", "timeline", "plan", "fleet-plan", "other-readings")
@@ -155,7 +155,7 @@ def explain(words: Sequence[str], question: Question, width: int) -> str:
 
     clause_id = " ".join(words)
     # Keywords are searched in the compiled packs. Only a full explanation needs the examples, which are slow to load.
-    found = clause_search.clauses_about([one.pack for one in compiled_packs(question)], words) if "." not in clause_id else []
+    found = clause_search.clauses_about([pack.pack for pack in compiled_packs(question)], words) if "." not in clause_id else []
     if found:
         return clause_search.render(found, width)
     every = whole_packs(question.packs, (), question.cache)

@@ -72,7 +72,7 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
     ]
     if clause.examples:
         lines += ["", "Examples"]
-        lines += [line for one in clause.examples for line in filled(f"{one.kind}: {_written(one.deployment)}", width, 2, 6)]
+        lines += [line for example in clause.examples for line in filled(f"{example.kind}: {_written(example.deployment)}", width, 2, 6)]
     return "\n".join(lines) + "\n"
 
 
@@ -86,7 +86,7 @@ def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
 
 
 def _matrices(clause: Clause, pack: Pack) -> list[Matrix]:
-    conditions = [one for whole in (clause.applies, clause.requires) if whole is not None for one in walk(whole)]
+    conditions = [part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole)]
     return [matrix for matrix in pack.matrices if InMatrix(matrix.id) in conditions]
 
 
@@ -97,7 +97,7 @@ def _matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str] | None) -> 
         text = ("" if row.listed else "ruled out: ") + ", ".join(cells)
         if matrix.dated:
             told = [row_dates(row), row_standing(row, *dates) if dates is not None else ""]
-            text += f" ({'; '.join(one for one in told if one)})" if any(told) else ""
+            text += f" ({'; '.join(note for note in told if note)})" if any(told) else ""
         lines += filled(text, width, 2, 6)
     unlisted = {2: "holds", 1: "is unknown", 0: "does not hold"}[int(matrix.unlisted)]
     return [*lines, *filled(f"for combinations that are not listed, the condition {unlisted}", width, 2, 2)]
@@ -107,7 +107,7 @@ def _written(node: object) -> str:
     if isinstance(node, Scalar):
         return node.text
     if isinstance(node, Items):
-        return "[" + ", ".join(_written(one) for one in node.items) + "]"
+        return "[" + ", ".join(_written(item) for item in node.items) + "]"
     pairs: list[tuple[Scalar, Node]] = getattr(node, "pairs", [])
     return "{" + ", ".join(f"{key.text}: {_written(value)}" for key, value in pairs) + "}"
 
@@ -133,7 +133,7 @@ def show(pack: Pack, width: int) -> str:
     parts = all_topic_clauses(pack)
     for document in pack.documents:
         lines += ["", *filled(f"{document.id}: {document.title} ({document.revision})", width, 0, 2)]
-        for clause in (one for one in pack.clauses if one.citation.document == document.id):
+        for clause in (clause for clause in pack.clauses if clause.citation.document == document.id):
             lines += filled(f"{clause.id} ({clause.kind}): {clause.says}", width, 2, 6)
             lines += [f"    {part.id} ({ruling_of(part)})" for part in parts if part.part_of == clause.id]
     return "\n".join(lines) + "\n"

@@ -59,8 +59,8 @@ def render(packs: Sequence[Pack], scopes: Sequence[Scope], systems: Sequence[Out
 
 
 def _cells(document: Document, pack: Pack, held: set[str]) -> Iterator[str]:
-    clauses = [one for one in pack.clauses if one.citation.document == document.id]
-    kinds = Counter(one.kind for one in clauses)
+    clauses = [clause for clause in pack.clauses if clause.citation.document == document.id]
+    kinds = Counter(clause.kind for clause in clauses)
     linked = document.address.startswith(("https://", "http://")) and not set(" ()|") & set(document.address)
     name = f"[{document.id}]({document.address})" if linked else document.id
     yield f"{name}: {_plain(document.title)}"
@@ -71,13 +71,13 @@ def _cells(document: Document, pack: Pack, held: set[str]) -> Iterator[str]:
     yield ", ".join(counted(kinds[kind], kind) for kind in (*KINDS, "topic rule") if kinds[kind]) or "none"
     yield _sentences(document, pack)
     yield CONFIDENCE_WORDS[document.confidence] or "read in full"
-    absent = dict.fromkeys(name for one in clauses for name in one.documents if name not in held)
+    absent = dict.fromkeys(name for clause in clauses for name in clause.documents if name not in held)
     includes = f"includes {', '.join(absent)}, which no pack contains" if absent else ""
     yield "; ".join(text for text in (includes, _plain(document.note).rstrip(".")) if text)
 
 
 def _sentences(document: Document, pack: Pack) -> str:
-    encoded = {name for one in pack.clauses if one.citation.document == document.id for name in one.citation.sentences}
+    encoded = {name for clause in pack.clauses if clause.citation.document == document.id for name in clause.citation.sentences}
     encoded |= {name for of, name, _ in pack.row_sentences if of == document.id}
     without = {rule.sentence for rule in pack.no_rules if rule.document == document.id}
     return f"{len(encoded)} encoded, {len(without - encoded)} without a rule" if encoded or without else ""

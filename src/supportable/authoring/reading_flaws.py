@@ -36,13 +36,13 @@ def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity:
             if day:
                 cited.setdefault(_text_of(document, upkeep.get(pack.id, Upkeep())), []).append((day, pack, document))
     for many in cited.values():
-        newest, other, newer = max(many, key=lambda one: one[0])
+        newest, other, newer = max(many, key=lambda entry: entry[0])
         for day, pack, document in many:
             # Within a pack an older revision is cited on purpose, for what the newer one dropped.
-            if day < newest and pack.id not in [one.id for at, one, _ in many if at == newest]:
+            if day < newest and pack.id not in [citing.id for at, citing, _ in many if at == newest]:
                 message = f"`{document.id}` was read as of {day}; `{other.id}` cites the text of {newest} as `{newer.id}`"
                 hint = "read the newer text, update the affected clauses, and set `revision`"
-                place = next((one.place for one in pack.clauses if one.citation.document == document.id), None)
+                place = next((clause.place for clause in pack.clauses if clause.citation.document == document.id), None)
                 yield pack.id, Flaw(severity=severity[pack.id], kind="newer revision known", message=message, hint=hint, place=place)
 
 
@@ -62,7 +62,7 @@ def read_revision(document: Document) -> str:
 def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each pack with a document retrieved after the pack's revision date."""
     for pack in packs:
-        read = max((one.retrieved for one in pack.documents), default="")
+        read = max((document.retrieved for document in pack.documents), default="")
         if _DAY.fullmatch(pack.revision) and pack.revision < read:
             message = f"the pack has the revision {pack.revision}, but one of its documents was retrieved on {read}"
             hint = f"write `revision: {read}` or later: `policy update` uses it to find the newer pack"
@@ -71,12 +71,14 @@ def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tu
 
 def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each table that answers for every release of a product though it names none."""
-    questions = {one.id: one for one in required_questions() if _RELEASE in one.requires}
+    questions = {question.id: question for question in required_questions() if _RELEASE in question.requires}
     telling = {(pack.issuer, product) for pack in packs for clause in _requirements(pack) for product in _telling(clause, pack)}
     for pack in packs:
         for clause in _requirements(pack):
-            answered = [one for one in questions.values() if can_answer(one, clause, pack)]
-            declared = [one for one in answered if one.id in clause.answers and _RELEASE not in fields_read(clause, pack.matrices)]
+            answered = [question for question in questions.values() if can_answer(question, clause, pack)]
+            declared = [
+                question for question in answered if question.id in clause.answers and _RELEASE not in fields_read(clause, pack.matrices)
+            ]
             wide = [product for product in _products(clause) if (pack.issuer, product) in telling]
             if declared and wide:
                 what = f"`{clause.id}` answers `{declared[0].id}` for every release of {name_of(_PRODUCT, wide[0])} together"
@@ -100,11 +102,11 @@ def _without_releases(question: Needed, packs: Sequence[Pack], severity: Mapping
     for clause, pack in every:
         if _RELEASE in fields_read(clause, pack.matrices):
             continue
-        products = [one for one in _products(clause) if fits(question.when, {_PRODUCT: one})]
-        for table in (one for one in _tables(clause, pack) if _SYSTEM in one.columns):
-            systems = [one for row in table.rows if row.listed for one in _values(row.cells[table.columns.index(_SYSTEM)])]
+        products = [product for product in _products(clause) if fits(question.when, {_PRODUCT: product})]
+        for table in (table for table in _tables(clause, pack) if _SYSTEM in table.columns):
+            systems = [system for row in table.rows if row.listed for system in _values(row.cells[table.columns.index(_SYSTEM)])]
             asked = ({_PRODUCT: product, _RELEASE: _newest(product), _SYSTEM: system} for product in products for system in systems)
-            alone = next((one for one in asked if not any(_scope(*other, _deployment(one)) is TRUE for other in telling)), None)
+            alone = next((facts for facts in asked if not any(_scope(*other, _deployment(facts)) is TRUE for other in telling)), None)
             if alone is not None:
                 product, system = (name_of(field, str(alone[field])) for field in (_PRODUCT, _SYSTEM))
                 what = f"`{table.id}` allows {system} for every release of {product} together"
@@ -116,7 +118,7 @@ def _newest(product: Value) -> str:
 
 
 def _scope(clause: Clause, pack: Pack, made: Deployment) -> Truth:
-    return evaluate(clause.applies, made, {one.id: one for one in pack.matrices}).truth
+    return evaluate(clause.applies, made, {matrix.id: matrix for matrix in pack.matrices}).truth
 
 
 def _wide(severity: str, what: str, why: str, clause: Clause) -> Flaw:
@@ -128,22 +130,22 @@ def _wide(severity: str, what: str, why: str, clause: Clause) -> Flaw:
 
 
 def _requirements(pack: Pack) -> list[Clause]:
-    return [] if is_life_cycle(pack) else [one for one in pack.clauses if one.kind == "requirement"]
+    return [] if is_life_cycle(pack) else [clause for clause in pack.clauses if clause.kind == "requirement"]
 
 
 def _products(clause: Clause) -> list[Value]:
-    found = [one for one in walk(clause.applies) if isinstance(one, Is) and one.field == _PRODUCT]
-    return list(dict.fromkeys(value for one in found for value in one.values if isinstance(value, str)))
+    found = [test for test in walk(clause.applies) if isinstance(test, Is) and test.field == _PRODUCT]
+    return list(dict.fromkeys(value for test in found for value in test.values if isinstance(value, str)))
 
 
 def _tables(clause: Clause, pack: Pack) -> list[Matrix]:
     asked = matrices_read(clause._replace(applies=Always(TRUE)))
-    return [one for one in pack.matrices if one.id in asked]
+    return [matrix for matrix in pack.matrices if matrix.id in asked]
 
 
 def _telling(clause: Clause, pack: Pack) -> list[Value]:
     """Return the products whose releases a clause distinguishes in a table."""
-    return _products(clause) if any(_RELEASE in one.columns for one in _tables(clause, pack)) else []
+    return _products(clause) if any(_RELEASE in table.columns for table in _tables(clause, pack)) else []
 
 
 def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
@@ -157,7 +159,7 @@ def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
         for row in table.rows:
             for family in families if row.listed and row.cells[column] is None else ():
                 made = _deployment({**_facts(table, row), _RELEASE: family[-1]})
-                without = table._replace(rows=tuple(one for one in table.rows if one != row))
+                without = table._replace(rows=tuple(other for other in table.rows if other != row))
                 if _scope(clause, pack, made) is not FALSE and _says_yes(table, made) and not _says_yes(without, made):
                     yield table, row, family[-1]
 

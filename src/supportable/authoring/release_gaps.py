@@ -53,7 +53,7 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
         supported = _supported(field, packs)
         for subject in _subjects(packs):
             if all(field in _fields_of_scope(clause, pack) for clause, pack in subject.clauses):
-                said = {release for release, made in supported.items() if any(_in_scope(*one, made) for one in subject.clauses)}
+                said = {release for release, made in supported.items() if any(_in_scope(*clause, made) for clause in subject.clauses)}
                 missing = _missing(field, supported, said, _sought(subject, looked_for))
                 if missing:
                     yield _flaw(NOTE, "release not covered", subject.clauses[0][0], field, missing)
@@ -71,13 +71,13 @@ def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity:
             said = {release for release, made in supported.items() if any(_names(table, field, made) for table in tables)}
             missing = _missing(field, supported, said, _sought(subject, looked_for))
             if missing:
-                holding = [one for one in subject.clauses if _tables(*one, field)]
+                holding = [clause for clause in subject.clauses if _tables(*clause, field)]
                 worst = severity[holding[0][1].id]
                 yield _flaw(worst, "release in no table", holding[0][0], field, missing)
 
 
 def _flaw(severity: str, kind: str, clause: Clause, field: str, releases: Sequence[str]) -> Flaw:
-    names = ", ".join(name_of(field, one) for one in releases)
+    names = ", ".join(name_of(field, release) for release in releases)
     message = _SAYS[kind].format(clause.id, names)
     hint = "read the newest revision of the document, or record the unsuccessful search in `upkeep.yaml`"
     return Flaw(severity=severity, kind=kind, message=message, hint=hint, place=clause.place, clauses=(clause.id,))
@@ -89,9 +89,9 @@ def _subjects(packs: Sequence[Pack], apart: frozenset[str] = frozenset()) -> lis
     for pack in packs:
         for clause in pack.clauses if not is_life_cycle(pack) else ():
             if clause.kind == "requirement":
-                products = {one.values for one in walk(clause.applies) if isinstance(one, Is) and one.field == "workload.product"}
+                products = {part.values for part in walk(clause.applies) if isinstance(part, Is) and part.field == "workload.product"}
                 fields = frozenset(fields_required(clause, pack)) - apart
-                numbers = {"number of nodes"} if any(isinstance(one, Count) for one in walk(clause.requires or clause.applies)) else set()
+                numbers = {"number of nodes"} if any(isinstance(part, Count) for part in walk(clause.requires or clause.applies)) else set()
                 key = (pack.issuer, frozenset(products), fields | numbers)
                 found.setdefault(key, []).append((clause, pack))
     return [Subject(*key, tuple(many)) for key, many in found.items()]
@@ -104,7 +104,7 @@ def _fields_of_scope(clause: Clause, pack: Pack) -> list[str]:
 def _tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
     """Return the tables in a clause's `requires` that have a column for a field."""
     asked = matrices_read(clause._replace(applies=Always(TRUE)))
-    return [one for one in pack.matrices if one.id in asked and field in one.columns]
+    return [matrix for matrix in pack.matrices if matrix.id in asked and field in matrix.columns]
 
 
 def _names(table: Matrix, field: str, made: Deployment) -> bool:
@@ -122,13 +122,13 @@ def _missing(field: str, supported: Mapping[str, Deployment], said: set[str], so
     return [
         release
         for release, made in supported.items()
-        if release not in said and _family(field, release) in families and not any(one.is_about(made, field) for one in sought)
+        if release not in said and _family(field, release) in families and not any(entry.is_about(made, field) for entry in sought)
     ]
 
 
 def _sought(subject: Subject, looked_for: Sequence[LookedFor]) -> list[LookedFor]:
     names = {clause.id for clause, _ in subject.clauses}
-    return [one for one in looked_for if not names.isdisjoint(one.clauses)]
+    return [entry for entry in looked_for if not names.isdisjoint(entry.clauses)]
 
 
 def _supported(field: str, packs: Sequence[Pack]) -> dict[str, Deployment]:
@@ -154,7 +154,9 @@ def _in_support(deployment: Deployment, packs: Sequence[Pack]) -> bool:
     rows = (row for pack in cycles for matrix in pack.matrices for row in matrix.rows if row.listed and row.cells)
     if not any(_matches(row.cells, deployment, item) for row in rows for item in items):
         return False
-    ended = (outcome_of(one, deployment, pack.matrices) == 0 for pack in cycles for one in pack.clauses if one.kind == "requirement")
+    ended = (
+        outcome_of(clause, deployment, pack.matrices) == 0 for pack in cycles for clause in pack.clauses if clause.kind == "requirement"
+    )
     return not any(ended)
 
 
@@ -165,4 +167,4 @@ def _matches(cells: tuple[object, ...], deployment: Deployment, item: object) ->
 
 
 def _in_scope(clause: Clause, pack: Pack, deployment: Deployment) -> bool:
-    return evaluate(clause.applies, deployment, {one.id: one for one in pack.matrices}).truth is not FALSE
+    return evaluate(clause.applies, deployment, {matrix.id: matrix for matrix in pack.matrices}).truth is not FALSE

@@ -47,8 +47,8 @@ def first_files(about: About, text: str, words: int = WORDS_MAX) -> dict[str, st
     found = sentences(text)
     if not found:
         return {}
-    room = max(len(one.hash) for one in found)
-    lines = [f"{one.hash:<{room}}  {_start(one.text, words)}".rstrip() for one in found]
+    room = max(len(sentence.hash) for sentence in found)
+    lines = [f"{sentence.hash:<{room}}  {_start(sentence.text, words)}".rstrip() for sentence in found]
     return {
         "pack.yaml": _head(about),
         f"clauses/{about.document}.yaml": _CLAUSES.replace("DOCUMENT", _quoted(about.document)).replace("PREFIX", about.document.lower()),
@@ -57,7 +57,7 @@ def first_files(about: About, text: str, words: int = WORDS_MAX) -> dict[str, st
 
 
 def _start(text: str, words: int) -> str:
-    shown = "".join(one if one.isprintable() else " " for one in text).split()
+    shown = "".join(char if char.isprintable() else " " for char in text).split()
     return " ".join(shown[:words]) + (" ..." if 0 < words < len(shown) else "")
 
 
@@ -99,7 +99,7 @@ def _quoted(text: str) -> str:
     """Format any string as a YAML scalar."""
     if _PLAIN.fullmatch(text) and text not in _WORDS:
         return text
-    printable = "".join(one if one.isprintable() else " " for one in text)
+    printable = "".join(char if char.isprintable() else " " for char in text)
     return '"' + printable.replace("\\", "\\\\").replace('"', '\\"') + '"'
 
 
@@ -161,10 +161,10 @@ class Left(NamedTuple):
 def left_over(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> Iterator[Left]:
     """Yield for each work list the sentences that neither a clause, nor a row, nor `no_rule` names."""
     for document, listed in lists.items():
-        covered = {one for clause in pack.clauses if clause.citation.document == document for one in clause.citation.sentences}
-        covered |= {one for of, one, _ in pack.row_sentences if of == document}
+        covered = {sentence for clause in pack.clauses if clause.citation.document == document for sentence in clause.citation.sentences}
+        covered |= {digest for of, digest, _ in pack.row_sentences if of == document}
         covered |= {rule.sentence for rule in pack.no_rules if rule.document == document}
-        yield Left(document, tuple(one for one in listed if one.hash not in covered), len(listed))
+        yield Left(document, tuple(sentence for sentence in listed if sentence.hash not in covered), len(listed))
 
 
 def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
@@ -173,22 +173,22 @@ def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
     texts = [("issuer", pack.issuer), ("subject", pack.subject)]
     texts += [(f"{name} of tier `{tier.id}`", text) for tier in pack.tiers for name, text in (("label", tier.label), ("why", tier.why))]
     texts += [
-        (f"{name} of document `{one.id}`", text)
-        for one in pack.documents
-        for name, text in (("title", one.title), ("address", one.address), ("revision", one.revision))
+        (f"{name} of document `{document.id}`", text)
+        for document in pack.documents
+        for name, text in (("title", document.title), ("address", document.address), ("revision", document.revision))
     ]
     marked = [name for name, text in texts if text.startswith(TO_DO)]
     if marked:
         found.append(f"fill in `pack.yaml`: {', '.join(marked)}")
-    known = {one.id for one in pack.documents}
+    known = {document.id for document in pack.documents}
     for left in left_over(pack, lists):
         if left.document not in known:
             found.append(f"`sentences/{left.document}.txt` does not match any document of the pack; rename or remove it")
         elif left.sentences:
-            one = left.sentences[0]
-            first = f"the next is {one.hash}" + (f' "{one.words}"' if one.words else "")
+            sentence = left.sentences[0]
+            first = f"the next is {sentence.hash}" + (f' "{sentence.words}"' if sentence.words else "")
             found.append(
                 f"{len(left.sentences)} of {left.of} sentences of `{left.document}` are not covered; {first} "
-                f"(line {one.line} of `sentences/{left.document}.txt`)"
+                f"(line {sentence.line} of `sentences/{left.document}.txt`)"
             )
     return found

@@ -110,15 +110,15 @@ def _test(field: Field) -> Schema:
 def _condition() -> Schema:
     condition = {"$ref": "#/$defs/condition"}
     conditions = {"type": "array", "items": condition, "minItems": 1}
-    each = dict.fromkeys(LISTINGS, condition)
+    per_listing = dict.fromkeys(LISTINGS, condition)
     bound = {"type": "integer", "minimum": 0}
     counts = {"anyOf": [closed_object(dict.fromkeys(OPERATORS, bound), minProperties=1), {"enum": list(PARITIES)}]}
     forms: Schema = {
         "all": conditions,
         "any": conditions,
         "not": condition,
-        "every": closed_object({**each, "if_empty": {"enum": ["holds", "fails", "unknown"]}}, minProperties=1, maxProperties=2),
-        "some": closed_object(each, minProperties=1, maxProperties=1),
+        "every": closed_object({**per_listing, "if_empty": {"enum": ["holds", "fails", "unknown"]}}, minProperties=1, maxProperties=2),
+        "some": closed_object(per_listing, minProperties=1, maxProperties=1),
         "same": {"enum": [name for name, field in FIELDS.items() if field.listing is not None]},
         "count": closed_object(dict.fromkeys(LISTINGS, counts), minProperties=1),
         "in_matrix": WORD,
@@ -248,4 +248,4 @@ def _matrix() -> Schema:
         "unlisted": {"enum": ["holds", "fails", "unknown"]}, "unlisted_why": WORD, "after_until": {"enum": ["lapses", "rules-out"]},
         "columns": {"type": "array", "items": {"enum": list(FIELDS)}}, "rows": list_of(row),
     }  # fmt: skip
-    return closed_object(properties, tuple(one for one in properties if one != "after_until"))
+    return closed_object(properties, tuple(key for key in properties if key != "after_until"))

@@ -64,10 +64,10 @@ def coverage(pack: Pack, document: str, text: str) -> list[Covered]:
     encoded: dict[str, list[str]] = {}
     for clause in pack.clauses:
         if clause.citation.document == document:
-            for one in clause.citation.sentences:
-                encoded.setdefault(one, []).append(clause.id)
-    for row_document, one, row in pack.row_sentences:
+            for digest in clause.citation.sentences:
+                encoded.setdefault(digest, []).append(clause.id)
+    for row_document, digest, row in pack.row_sentences:
         if row_document == document:
-            encoded.setdefault(one, []).append(row)
+            encoded.setdefault(digest, []).append(row)
     no_rules = {rule.sentence: rule.reason for rule in pack.no_rules if rule.document == document}
-    return [Covered(one, tuple(encoded.get(one.hash, ())), no_rules.get(one.hash)) for one in sentences(text)]
+    return [Covered(sentence, tuple(encoded.get(sentence.hash, ())), no_rules.get(sentence.hash)) for sentence in sentences(text)]

@@ -23,9 +23,9 @@ _LABEL = max(map(len, _WORDS.values())) + 2
 
 def summary(found: Sequence[Outcome]) -> str:
     """Summarise how many systems are decided, not covered, or missing information."""
-    decided = sum(one.decided for one in found)
-    waiting = sum(one.answer.status == OPEN for one in found)
-    missing = sum(one.unexplained for one in found)
+    decided = sum(outcome.decided for outcome in found)
+    waiting = sum(outcome.answer.status == OPEN for outcome in found)
+    missing = sum(outcome.unexplained for outcome in found)
     looked = len(found) - decided - waiting - missing
     parts = [f"{decided} decided", f"{looked} not covered by any document that could be found", f"{waiting} in need of more information"]
     parts += [f"{missing} not covered, with no recorded search for a document"] if missing else []
@@ -35,10 +35,14 @@ def summary(found: Sequence[Outcome]) -> str:
 def render(found: Sequence[Outcome], width: int) -> str:
     """Return the systems as text."""
     lines = [*filled(summary(found), width), ""]
-    for one in found:
-        first, *rest = filled(one.system, width, _LABEL, _LABEL)
-        lines += [f"{_WORDS[one.answer.status]:<{_LABEL}}{first.lstrip()}", *rest, *filled(one.because, width, _LABEL + 2, _LABEL + 2)]
-        for text in one.answer.looked_for:
+    for outcome in found:
+        first, *rest = filled(outcome.system, width, _LABEL, _LABEL)
+        lines += [
+            f"{_WORDS[outcome.answer.status]:<{_LABEL}}{first.lstrip()}",
+            *rest,
+            *filled(outcome.because, width, _LABEL + 2, _LABEL + 2),
+        ]
+        for text in outcome.answer.looked_for:
             lines += filled(f"Looked for and not found: {text}.", width, _LABEL + 2, _LABEL + 2)
     return "\n".join(lines) + "\n"
 
@@ -47,13 +51,13 @@ def render_json(found: Sequence[Outcome]) -> str:
     """Return the systems as JSON."""
     systems = [
         {
-            "system": one.system,
-            "day": one.day,
-            "decided": one.decided,
-            "looked_for": list(one.answer.looked_for),
-            "answer": plain_of(one.answer),
+            "system": outcome.system,
+            "day": outcome.day,
+            "decided": outcome.decided,
+            "looked_for": list(outcome.answer.looked_for),
+            "answer": plain_of(outcome.answer),
         }
-        for one in found
+        for outcome in found
     ]
     return json.dumps({"schema": SCHEMA, "systems": systems}, indent=2, ensure_ascii=False) + "\n"
 
@@ -61,12 +65,12 @@ def render_json(found: Sequence[Outcome]) -> str:
 def table(found: Sequence[Outcome]) -> Iterator[str]:
     """Yield a Markdown table with each system's status and, unless it is supported, the reason."""
     yield from ("| System | Answer | Because |", "| --- | --- | --- |")
-    for one in found:
-        cells = (one.system, _WORDS[one.answer.status], _reason(one))
+    for outcome in found:
+        cells = (outcome.system, _WORDS[outcome.answer.status], _reason(outcome))
         yield f"| {' | '.join(cell.replace('|', chr(92) + '|').replace('<', '&lt;') for cell in cells)} |"
 
 
-def _reason(one: Outcome) -> str:
-    if one.decided:
-        return one.answer.findings[0].text if one.answer.findings else ""
-    return f"Looked for and not found: {'; '.join(one.answer.looked_for)}." if one.answer.looked_for else one.because
+def _reason(outcome: Outcome) -> str:
+    if outcome.decided:
+        return outcome.answer.findings[0].text if outcome.answer.findings else ""
+    return f"Looked for and not found: {'; '.join(outcome.answer.looked_for)}." if outcome.answer.looked_for else outcome.because

@@ -49,16 +49,16 @@ class Grid:
             for column, mask, values in zip(self.matrix.columns, box, self.values, strict=True)
         ]
         listings = dict.fromkeys(FIELDS[column].listing for column, _ in found)
-        sizes: list[tuple[tuple[str, str | None], Value | _Absent]] = [((one, None), 1) for one in listings if one is not None]
+        sizes: list[tuple[tuple[str, str | None], Value | _Absent]] = [((listing, None), 1) for listing in listings if listing is not None]
         return (*sizes, *(((column, None if FIELDS[column].listing is None else "1"), value) for column, value in found))
 
 
-def _both(one: Box, other: Box) -> Box:
-    return tuple(a & b for a, b in zip(one, other, strict=True))
+def _both(box: Box, other: Box) -> Box:
+    return tuple(a & b for a, b in zip(box, other, strict=True))
 
 
-def _within(one: Box, other: Box) -> bool:
-    return all(a & ~b == 0 for a, b in zip(one, other, strict=True))
+def _within(box: Box, other: Box) -> bool:
+    return all(a & ~b == 0 for a, b in zip(box, other, strict=True))
 
 
 def left_of(box: Box, others: Sequence[Box]) -> Box | None:
@@ -97,9 +97,9 @@ def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
             found.setdefault(key, flaw)
         for row in table.rows:
             others = [
-                grid.boxes[one.id]
-                for one in table.rows
-                if one.id != row.id and one.listed == row.listed and not _ends_sooner(row, one, matrix)
+                grid.boxes[other.id]
+                for other in table.rows
+                if other.id != row.id and other.listed == row.listed and not _ends_sooner(row, other, matrix)
             ]
             box = grid.boxes[row.id]
             standing.setdefault(row.id, []).append(not all(box) or left_of(box, others) is None)
@@ -144,12 +144,12 @@ def _of_pairs(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
     table = grid.matrix
     for listed in (row for row in table.rows if row.listed):
         for out in (row for row in table.rows if not row.listed):
-            one, other = grid.boxes[listed.id], grid.boxes[out.id]
-            common = _both(one, other)
-            if not all(common) or (_within(other, one) and not _within(one, other)):
+            box, other = grid.boxes[listed.id], grid.boxes[out.id]
+            common = _both(box, other)
+            if not all(common) or (_within(other, box) and not _within(box, other)):
                 continue
             facts = grid.facts(common)
-            if _within(one, other):
+            if _within(box, other):
                 message = f"row `{listed.id}` has no effect: row `{out.id}` rules out all of it"
                 flaw = _flaw(
                     ERROR, "table rows contradict", table, place, message, "keep one of them, or narrow the one that rules out", facts
@@ -171,11 +171,11 @@ def _holes(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
             cells = low.cells[number], high.cells[number]
             if low is high or not all(isinstance(cell, Is | Order) for cell in cells) or not any(isinstance(cell, Order) for cell in cells):
                 continue
-            one, other = grid.boxes[low.id], grid.boxes[high.id]
-            if any(a != b for place_of, (a, b) in enumerate(zip(one, other, strict=True)) if place_of != number) or not all(one):
+            box, other = grid.boxes[low.id], grid.boxes[high.id]
+            if any(a != b for place_of, (a, b) in enumerate(zip(box, other, strict=True)) if place_of != number) or not all(box):
                 continue
-            between = _between(grid.values[number], column, one[number], other[number])
-            hole = (*one[:number], between, *one[number + 1 :])
+            between = _between(grid.values[number], column, box[number], other[number])
+            hole = (*box[:number], between, *box[number + 1 :])
             rest = left_of(hole, [grid.boxes[row.id] for row in table.rows]) if between else None
             if rest is not None:
                 facts = grid.facts(rest)

@@ -108,14 +108,14 @@ def undo_updates(folder: Path) -> str:
 def _packs_in(source: Path) -> dict[str, dict[str, bytes]]:
     """Return the files of each pack that a file or folder holds, by the name of the pack."""
     members, unread = dict[PurePosixPath, bytes](), dict[PurePosixPath, str]()
-    for one in open_bundle(source):
-        if isinstance(one, Member):
-            members[PurePosixPath(one.name)] = one.data
+    for entry in open_bundle(source):
+        if isinstance(entry, Member):
+            members[PurePosixPath(entry.name)] = entry.data
         else:
-            unread[PurePosixPath(one.name)] = one.reason
+            unread[PurePosixPath(entry.name)] = entry.reason
     places = sorted(path.parent for path in members if path.name == "pack.yaml")
     # The program's source archive also contains test packs.
-    places = [one for one in places if one.parent.name == "packs"] or places
+    places = [place for place in places if place.parent.name == "packs"] or places
     if not places:
         why = next((f": {reason}" for reason in unread.values()), "")
         hint = "specify a release of supportable (its .whl), an archive or a folder with packs"
@@ -128,7 +128,7 @@ def _packs_in(source: Path) -> dict[str, dict[str, bytes]]:
         if damaged is not None:
             raise SupportableError(f"a part of the pack `{place.name}` could not be read: {damaged}", None, "fetch the file again")
         parts = {path.relative_to(place): data for path, data in members.items() if place in path.parents}
-        found[place.name] = {str(path): data for path, data in sorted(parts.items()) if any(_matches(path, one) for one in _PARTS)}
+        found[place.name] = {str(path): data for path, data in sorted(parts.items()) if any(_matches(path, part) for part in _PARTS)}
     return found
 
 
@@ -151,8 +151,8 @@ def _understood(name: str, files: PackFiles) -> Pack:
     if not problems:
         return pack
     # Skip the general notice about a newer revision, and report the specific problem.
-    told = [one for one in problems if one not in newer_than_shipped(_parts(name, files), name)]
-    unknown = [one for one in told if one.hint != STALE_EXAMPLE]
+    told = [problem for problem in problems if problem not in newer_than_shipped(_parts(name, files), name)]
+    unknown = [problem for problem in told if problem.hint != STALE_EXAMPLE]
     if unknown:
         what = f"this version of supportable cannot load the pack `{name}`"
         hint = "install a newer version of supportable, which includes newer packs"

@@ -41,10 +41,10 @@ class WaysOut(NamedTuple):
 
 def ways_out(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> WaysOut:
     """Return the values of the main fields for which no combination of all other facts meets every requirement of the issuer."""
-    requirements = [(one, pack) for pack in packs for one in pack.clauses if one.kind == "requirement"]
+    requirements = [(clause, pack) for pack in packs for clause in pack.clauses if clause.kind == "requirement"]
     matrices = tuple({table.id: table for pack in packs for table in pack.matrices}.values())
-    speaking = Question([Any(tuple(one.applies for one, _ in requirements))], matrices)
-    every = Question([*speaking.conditions, *(withstood(one) for one, _ in requirements)], matrices)
+    speaking = Question([Any(tuple(clause.applies for clause, _ in requirements))], matrices)
+    every = Question([*speaking.conditions, *(withstood(clause) for clause, _ in requirements)], matrices)
     found: dict[tuple[object, ...], tuple[list[Start], list[Clause]]] = {}
     unfinished: list[str] = []
     looked_at = 0
@@ -61,7 +61,7 @@ def ways_out(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> WaysOut:
         against = [requirements[number - 1][0] for number in search.against if number]
         core = _core(against, speaking.conditions, matrices, start, limit)
         key = tuple(start), start.get((PRODUCT, None)) if (RELEASE, None) in start else None
-        found.setdefault((*key, *(one.id for one in core)), ([], core))[0].append(start)
+        found.setdefault((*key, *(clause.id for clause in core)), ([], core))[0].append(start)
     flaws = (_flaw(packs[0].issuer, alike, core, day) for alike, core in found.values())
     stuck = tuple(shown(start) for alike, _ in found.values() for start in alike)
     return WaysOut(flaws=tuple(flaws), stuck=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
@@ -77,7 +77,7 @@ def _flaw(issuer: str, alike: Sequence[Start], core: Sequence[Clause], day: str)
         message=message,
         hint=_HINT,
         place=core[0].place if core else None,
-        clauses=tuple(one.id for one in core),
+        clauses=tuple(clause.id for clause in core),
         facts=shown(alike[0]),
     )
 
@@ -88,8 +88,8 @@ _HINT = "expected if the issuer has ended support; otherwise check the listed cl
 def _core(against: Sequence[Clause], also: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int) -> list[Clause]:
     """Return an irreducible set of clauses that block the best tier."""
     kept = list(against)
-    for one in against:
-        fewer = [other for other in kept if other is not one]
+    for clause in against:
+        fewer = [other for other in kept if other is not clause]
         if Question([*also, *map(withstood, fewer)], matrices).ask(start, limit, smallest=False).impossible:
             kept = fewer
     return kept
@@ -100,7 +100,7 @@ def starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[Start]:
     for product, releases in _products(requirements).items():
         for release in releases or (None,):
             yield {(PRODUCT, None): product, **({(RELEASE, None): release} if release is not None else {})}
-    read = {cell.field for one, pack in requirements for cell in conditions_read(one, pack.matrices) if isinstance(cell, Is | Order)}
+    read = {cell.field for clause, pack in requirements for cell in conditions_read(clause, pack.matrices) if isinstance(cell, Is | Order)}
     for field in SINGLE:
         for value in FIELDS[field].values if field in read else ():
             listing = FIELDS[field].listing
@@ -139,7 +139,7 @@ def _named(condition: Condition) -> tuple[Value, ...]:
 def shown(start: Start) -> Witness:
     """Return the starting facts as a witness, with the sizes of their listings."""
     listings = dict.fromkeys(FIELDS[field].listing for field, _ in start)
-    sizes: Witness = tuple(((one, None), 2) for one in listings if one is not None)
+    sizes: Witness = tuple(((listing, None), 2) for listing in listings if listing is not None)
     return (*sizes, *start.items())
 
 

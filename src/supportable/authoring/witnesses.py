@@ -68,10 +68,15 @@ def deployment_from(witness: Iterable[tuple[FactRef, Value | _Absent]], name: st
             items[item][field] = fact
     listings = {}
     for listing, size in sizes.items():
-        own = [{field: fact for field, fact in items[one].items() if field.startswith(f"{listing}.")} for one in ("1", "2")]
+        own = [{field: fact for field, fact in items[index].items() if field.startswith(f"{listing}.")} for index in ("1", "2")]
         made = (own[min(number, 1)] for number in range(size))
         listings[listing] = Listing(
-            tuple(Item(f"{listing.removesuffix('s')} {number}", one, values_of(one)) for number, one in enumerate(made, 1)), True, ""
+            tuple(
+                Item(f"{listing.removesuffix('s')} {number}", item_facts, values_of(item_facts))
+                for number, item_facts in enumerate(made, 1)
+            ),
+            True,
+            "",
         )
     return deployment_of(name, facts, listings)
 
@@ -116,7 +121,7 @@ class Question:
 
     def __init__(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> None:
         self.conditions = tuple(conditions)
-        self.matrices = {one.id: one for one in matrices}
+        self.matrices = {matrix.id: matrix for matrix in matrices}
         clauses = tuple(map(clause_of, self.conditions))
         tables = tuple(self.matrices.values())
         self._run = compile_pack(
@@ -147,7 +152,7 @@ class Question:
 
     def _codes(self, assignment: Assignment) -> Sequence[int]:
         made = deployment_from(assignment.items())
-        listings = {name: (tuple(item.values for item in one.items), one.complete) for name, one in made.listings.items()}
+        listings = {name: (tuple(item.values for item in listing.items), listing.complete) for name, listing in made.listings.items()}
         return self._run(made.values, listings).outcomes
 
     def _extend(self, assignment: Assignment) -> Assignment | None:
@@ -191,7 +196,7 @@ class Question:
                 continue
             if slot[0] in LISTINGS and any(name.startswith(f"{slot[0]}.") for name, _ in found):
                 continue
-            without = {one: value for one, value in found.items() if one != slot}
+            without = {other: value for other, value in found.items() if other != slot}
             if all(code == HOLDS for code in self._codes(without)):
                 found = without
         return found
@@ -199,7 +204,7 @@ class Question:
 
 def _sizes_of(conditions: Iterable[Condition]) -> dict[str, tuple[Value | _Absent, ...]]:
     sizes: dict[str, list[int]] = {}
-    for condition in (one for whole in conditions for one in walk(whole)):
+    for condition in (part for whole in conditions for part in walk(whole)):
         if isinstance(condition, Count):
             near = (3, 4) if condition.operator in PARITIES else (condition.bound - 1, condition.bound, condition.bound + 1)
             sizes.setdefault(condition.listing, [1, 2]).extend(number for number in near if 0 <= number <= ITEMS_MAX)

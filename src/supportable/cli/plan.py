@@ -79,8 +79,8 @@ def run(options: argparse.Namespace) -> int:
     question = question_of(options)
     one_of(options.to, _LEVELS, "target level")
     one_of(options.format, make.FORMATS, "format")
-    outputs = [output(one, _BY_SUFFIX) for one in options.output]
-    keep = tuple(make.field_named(one) for one in options.keep)
+    outputs = [output(target, _BY_SUFFIX) for target in options.output]
+    keep = tuple(make.field_named(name) for name in options.keep)
     reading = read_evidence(options.paths)
     wish = make.Request(
         level=Level[options.to.upper()],
@@ -113,7 +113,7 @@ def run(options: argparse.Namespace) -> int:
         return UNDECIDED
     if plan.met or plan.ways:
         return MET
-    if not any(one.applies for one in plan.now):
+    if not any(verdict.applies for verdict in plan.now):
         return NOTHING
     return NOT_MET if plan.proven else UNDECIDED
 

@@ -77,17 +77,19 @@ class Advice(NamedTuple):
 
 def advice_of(way: Way | None, planner: Planner, answers: After, later: Callable[[str], After], until: str, *, before: Answer) -> Advice:
     """Return the advice for the first plan, or for the unchanged deployment if there is none. `later` evaluates on another date."""
-    offers = {(one.name, one.product): one for one in offers_of(answers)}
-    needed = [{one.clause.id for one in step.needed} for step in (way.steps if way is not None else ()) if step.field in LARGE]
+    offers = {(offer.name, offer.product): offer for offer in offers_of(answers)}
+    needed = [
+        {requirement.clause.id for requirement in step.needed} for step in (way.steps if way is not None else ()) if step.field in LARGE
+    ]
     ends = [end[0] for end in (answers.due(planner, {}, clauses) for clauses in needed) if end is not None]
     for day in sorted({day for day in (before.until, *ends) if day is not None and day < until}):
-        for one in offers_of(later(day_after(day)), ends=day):
-            offers.setdefault((one.name, one.product), one)
-    bought = [one for one in offers.values() if one.bought]
+        for offer in offers_of(later(day_after(day)), ends=day):
+            offers.setdefault((offer.name, offer.product), offer)
+    bought = [offer for offer in offers.values() if offer.bought]
     phases = _within_the_plan(list(_phases(way, planner, answers=answers, bought=bought)), before) if way is not None else ()
     # Future extended support is of no use if a migration is due now anyway.
     urgent = before.status == NOT_SUPPORTED and all(phase.by is None for phase in phases)
-    useful = tuple(one for one in offers.values() if one.bought or one.ends is None or not urgent)
+    useful = tuple(offer for offer in offers.values() if offer.bought or offer.ends is None or not urgent)
     machine = is_machine(answers.known) and not any(implies_cluster(done.step.field) for phase in phases for done in phase.steps)
     advice = Advice(before, phases, useful, settled=_settled(way, planner, answers), machine=machine)
     if phases or before.status == NOT_SUPPORTED:
@@ -134,7 +136,7 @@ def _phases(way: Way, planner: Planner, *, answers: After, bought: Sequence[Offe
     while waiting:
         due = waiting.pop(0)
         instead = _instead(schedule.fork(), due)
-        steps, rest = _carried_out(schedule, due, each=len(work) <= JUDGED_MAX)
+        steps, rest = _carried_out(schedule, due, answer_each=len(work) <= JUDGED_MAX)
         if due.by is None and all(step.field != SYSTEM for step in due.steps) and all(step.field != MINOR for step in work):
             update = minor_update(schedule, work[0])
             steps += [update] if update is not None else []
@@ -145,14 +147,14 @@ def _phases(way: Way, planner: Planner, *, answers: After, bought: Sequence[Offe
             yield Phase(due.by, (*steps[:-1], steps[-1]._replace(after=after)), after, schedule.choice(), due.because, instead=instead)
 
 
-def _carried_out(schedule: Schedule, due: DueWork, *, each: bool) -> tuple[list[Done], DueWork | None]:
+def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tuple[list[Done], DueWork | None]:
     """Return the steps of a phase, and the remainder that can wait because an intermediate release is supported long enough."""
     steps: list[Done] = []
     wanted = any(asked.pack.issuer == YOU for step in due.steps for asked in step.needed)
     worth = day_from(due.by or schedule.answers.as_of, GAIN_DAYS)
     for done in schedule.carry_out(due.steps):
         left = schedule.left_of(due.steps)
-        alone = each and not done.beside and all(step.field != done.step.field for step in left)
+        alone = answer_each and not done.beside and all(step.field != done.step.field for step in left)
         after = schedule.answer() if alone or done.interim else None
         steps.append(done._replace(after=after))
         if done.interim and after is not None and not (wanted or after.findings) and (after.until or "") >= worth:

@@ -148,7 +148,7 @@ def _ends(last: Last, deployment: Deployment) -> str:
 def nameless(deployment: Deployment) -> Deployment:
     """Return the deployment with placeholder node names, which sentences omit."""
     nodes = deployment.listing("nodes")
-    items = tuple(one._replace(name=f"({number})") for number, one in enumerate(nodes.items, 1))
+    items = tuple(item._replace(name=f"({number})") for number, item in enumerate(nodes.items, 1))
     return deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)})
 
 
@@ -162,7 +162,7 @@ def after(known: Deployment, planner: Planner, choice: Choice) -> Deployment:
     }
     gone = set(planner.unset_by(choice)) - set(chosen)
     nodes = known.listing("nodes")
-    items = tuple(_changed(one, one.name, chosen, gone) for one in nodes.items)
+    items = tuple(_changed(item, item.name, chosen, gone) for item in nodes.items)
     whole = _changed(Item("", known.facts, known.values), None, chosen, gone)
     listings = {**known.listings, "nodes": nodes._replace(items=items)} if "nodes" in known.listings else known.listings
     return derive(deployment_of(known.name, whole.facts, listings, known.unattributed))

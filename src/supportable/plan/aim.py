@@ -133,7 +133,11 @@ class Aims:
     def _open(self, way: Reached, answers: After) -> int:
         """Count the questions that remain after a plan, except those that a setting resolves."""
         moves, answer = self.terms.model.moves, _answer_after(way, answers)
-        asked = [one for one in answer.questions if not all(field in moves and moves[field].work in SETTINGS for field in one.fields)]
+        asked = [
+            question
+            for question in answer.questions
+            if not all(field in moves and moves[field].work in SETTINGS for field in question.fields)
+        ]
         return len(answer.not_covered) + len(asked)
 
     def today(self, answers: After, before: Answer) -> Reached:
@@ -156,7 +160,7 @@ class Aims:
             if not open_now or not moved:
                 break
             self.excluded |= moved
-        best = min(ways, key=lambda one: one[:2], default=None)
+        best = min(ways, key=lambda way: way[:2], default=None)
         assert first is not None
         if best is None:
             return first
@@ -182,7 +186,7 @@ class Aims:
         ends = {field for rule in self.ground.requirements if rule.clause.id in ending for field in rule.fields}
         if ends & (_fields(best) - _fields(now)):
             # A replacement that still expires early must also gain enough time.
-            first, last = (answers.answer(each.planner, each.found.choice or {}).until for each in (now, best))
+            first, last = (answers.answer(reached.planner, reached.found.choice or {}).until for reached in (now, best))
             return now if first is not None and last is not None and last < day_from(first, GAIN_DAYS) else best
         return best
 
@@ -201,7 +205,11 @@ class Aims:
         """Return the plan that lasts until a date except for the clauses that cannot be met then, and those clauses."""
         # The cause is usually the short-lived hypervisor. Try that first: finding it clause by clause costs more than the whole plan.
         asked = self._grounds[until, Ending()].requirements
-        ending = frozenset(one.clause.id for one in asked if is_later(one.pack) and not _host_fields().isdisjoint(one.fields))
+        ending = frozenset(
+            requirement.clause.id
+            for requirement in asked
+            if is_later(requirement.pack) and not _host_fields().isdisjoint(requirement.fields)
+        )
         if ending and (way := self._try(until, now.opened, Ending(ending))).found.choice is not None:
             return way, ending
         ending = frozenset()
@@ -211,7 +219,7 @@ class Aims:
                 return way, ending
             core, _ = core_of(way.planner, way.found.cost, NODES_MAX // 3) if way.found.proven else ((), False)
             asked = [way.planner.space.ground.requirements[number] for number in core if number != NOBODY_SPEAKS]
-            later = {one.clause.id for one in asked if is_later(one.pack)}
+            later = {requirement.clause.id for requirement in asked if is_later(requirement.pack)}
             if not later - ending:
                 break
             ending |= later
@@ -253,7 +261,7 @@ class Aims:
         base = changed(self.footing.deployment, {slot: value for slot, value in choice.items() if slot in usual})
         work = {slot: value for slot, value in choice.items() if slot not in usual}
         moves = terms.model.moves
-        ordered = {one: moves[one]._replace(after=(*moves[one].after, *first)) for one in LARGE if one in moves}
+        ordered = {field: moves[field]._replace(after=(*moves[field].after, *first)) for field in LARGE if field in moves}
         model = terms.model._replace(moves={**moves, **ordered})
         return SearchSpace(self.ground, base, model, terms.keep, terms.allow, latitude=self._latitude(self.ground, opened)), work
 
@@ -261,7 +269,9 @@ class Aims:
         found = latitude_of(self.footing, ground)
         if not opened:
             return found
-        return found._replace(open=found.open.union(one.number for one in ground.requirements if one.clause.id in opened))
+        return found._replace(
+            open=found.open.union(requirement.number for requirement in ground.requirements if requirement.clause.id in opened)
+        )
 
     def _opened(self, blocked: Reached) -> Reached:
         """Return a plan that lets as few clauses as possible stay unknown, or `blocked` if there is none."""
@@ -272,11 +282,11 @@ class Aims:
                 break
             core, _ = core_of(last.planner, last.found.cost, NODES_MAX // 3)
             asked = [last.planner.space.ground.requirements[number] for number in core if number != NOBODY_SPEAKS]
-            silent = [one.clause.id for one in asked if may_be_silent(one) and one.clause.id not in opened]
+            silent = [requirement.clause.id for requirement in asked if may_be_silent(requirement) and requirement.clause.id not in opened]
             if not silent:
                 break
-            ways = [self._try(None, opened | {one}) for one in silent]
-            best = min((one for one in ways if one.found.choice is not None), key=lambda one: one.found.cost, default=None)
+            ways = [self._try(None, opened | {clause_id}) for clause_id in silent]
+            best = min((way for way in ways if way.found.choice is not None), key=lambda candidate: candidate.found.cost, default=None)
             if best is not None:
                 return best
             opened = opened.union(silent)
@@ -304,7 +314,7 @@ def _fields(way: Reached) -> set[str]:
 def may_be_silent(requirement: Requirement) -> bool:
     """Whether a requirement can stay unknown even if all facts are known, because its document is not exhaustive."""
     clause, asked = requirement.clause, set(matrices_read(requirement.clause))
-    conditions = (one for whole in (clause.applies, clause.requires) if whole is not None for one in walk(whole))
-    return any(one.unlisted is UNKNOWN for one in requirement.pack.matrices if one.id in asked) or any(
-        isinstance(one, Always) and one.truth is UNKNOWN for one in conditions
+    conditions = (part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole))
+    return any(matrix.unlisted is UNKNOWN for matrix in requirement.pack.matrices if matrix.id in asked) or any(
+        isinstance(condition, Always) and condition.truth is UNKNOWN for condition in conditions
     )

@@ -108,9 +108,9 @@ def to_be_looked_at(way: Way, deployment: Deployment) -> list[str]:
 
 
 def _facts_of(deployment: Deployment) -> dict[FactRef, Fact]:
-    items = (one for listing in deployment.listings.values() for one in listing.items)
+    items = (item for listing in deployment.listings.values() for item in listing.items)
     whole: dict[FactRef, Fact] = {(field, None): fact for field, fact in deployment.facts.items()}
-    return whole | {(field, one.name): fact for one in items for field, fact in one.facts.items()}
+    return whole | {(field, item.name): fact for item in items for field, fact in item.facts.items()}
 
 
 def save(made: Rewriting) -> None:

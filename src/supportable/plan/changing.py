@@ -22,12 +22,12 @@ def changed(deployment: Deployment, chosen: Mapping[FactRef, Value | _Absent], u
     for name in LISTINGS:
         found = deployment.listing(name)
         complete = found.complete or (name, None) in chosen
-        items = tuple(_item(one, owned[one.name]) if one.name in owned else one for one in found.items)
+        items = tuple(_item(item, owned[item.name]) if item.name in owned else item for item in found.items)
         if items or complete or name in deployment.listings:
             listings[name] = Listing(items=items, complete=complete, reason="" if complete else found.reason, sources=found.sources)
     whole = {field: value for field, value in owned.get(None, {}).items() if field not in LISTINGS}
-    one = _item(Item("", deployment.facts, deployment.values), whole)
-    return Deployment(name=deployment.name, facts=one.facts, listings=listings, unattributed=deployment.unattributed, values=one.values)
+    top = _item(Item("", deployment.facts, deployment.values), whole)
+    return Deployment(name=deployment.name, facts=top.facts, listings=listings, unattributed=deployment.unattributed, values=top.values)
 
 
 def _item(item: Item, new: Mapping[str, Current]) -> Item:

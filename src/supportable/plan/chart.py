@@ -39,7 +39,7 @@ def _lines(planned: Planned) -> Iterator[str]:
         yield f"then{last.number}([{_label([sentence(last.after)])}]):::{FILLS[shown_status(judged.after)]}"
         yield f"{before} --> then{last.number}"
         before = f"then{last.number}"
-    asked = [*said.ask, *(one.text for one in said.questions)]
+    asked = [*said.ask, *(question.text for question in said.questions)]
     for name, beside, texts in (
         ("order", "now", [*said.order, said.on_the_way]),
         ("offers", "now", list(said.offers)),
@@ -47,7 +47,7 @@ def _lines(planned: Planned) -> Iterator[str]:
         ("asked", before, ["To find out", *asked] if asked else []),
     ):
         if any(texts):
-            yield f"{name}[{_label([one for one in texts if one])}]"
+            yield f"{name}[{_label([text for text in texts if text])}]"
             yield f"{beside} -.- {name}"
 
 

@@ -25,14 +25,14 @@ class Price(NamedTuple):
     licence: int = 0
 
     def plus(self, other: Price) -> Price:
-        return Price(*(one + two for one, two in zip(self, other, strict=True)))
+        return Price(*(mine + two for mine, two in zip(self, other, strict=True)))
 
     def times(self, number: int) -> Price:
-        return Price(*(one * number for one in self))
+        return Price(*(points * number for points in self))
 
     def each(self, number: int) -> Price:
         """Return the price per item."""
-        return Price(*(round(one / number) for one in self))
+        return Price(*(round(points / number) for points in self))
 
 
 class Work(NamedTuple):
@@ -100,12 +100,12 @@ class Model(NamedTuple):
 
     def cost(self, price: Price) -> int:
         """Return the weighted sum of a price, which plans minimise."""
-        return sum(one * weight for one, weight in zip(price, self.weights, strict=True))
+        return sum(points * weight for points, weight in zip(price, self.weights, strict=True))
 
     def on(self, day: str) -> Model:
         """Return the model for an ISO date, without later releases and expired rules."""
-        later = {field: frozenset(one for one, since in days.items() if since > day) for field, days in self.released.items()}
-        return self._replace(day=day, not_yet=later, rules=tuple(one for one in self.rules if not one.before or day < one.before))
+        later = {field: frozenset(value for value, since in days.items() if since > day) for field, days in self.released.items()}
+        return self._replace(day=day, not_yet=later, rules=tuple(rule for rule in self.rules if not rule.before or day < rule.before))
 
     @property
     def look(self) -> Price:
@@ -168,9 +168,9 @@ def reaches(move: Move, old: Value | _Absent | None, new: Value | _Absent) -> bo
     if new is ABSENT:
         return False
     field = FIELDS[move.field]
-    one, other = field.order_key(old), field.order_key(new)
-    if one is None or other is None:
+    old_key, other = field.order_key(old), field.order_key(new)
+    if old_key is None or other is None:
         return False
-    if field.kind == "name" and one[0] != other[0]:  # type: ignore[index]
+    if field.kind == "name" and old_key[0] != other[0]:  # type: ignore[index]
         return False
-    return bool(other > one)  # type: ignore[operator]
+    return bool(other > old_key)  # type: ignore[operator]

@@ -10,13 +10,13 @@ from supportable.plan.cost_model import Price
 HOURS_A_DAY = 8
 
 
-def takes(price: Price, *, each: str = "") -> str:
-    """Return how long work takes, what it interrupts, and its risk; `each`: the price is that of one node, or one host.
+def takes(price: Price, *, per: str = "") -> str:
+    """Describe the duration, downtime and risk of some work. `per` is "node" or "host" if the price is per item.
 
     >>> takes(Price(effort=2, risk=2)), takes(Price(effort=24, downtime=3, risk=7))
     ('about 2 hours, no downtime, medium risk', 'about 3 days, up to an hour of downtime, high risk')
     """
-    return f"{how_long(price.effort)}{f' per {each}' if each else ''}, {_interrupted(price.downtime)}, {_risky(price.risk)}"
+    return f"{how_long(price.effort)}{f' per {per}' if per else ''}, {_interrupted(price.downtime)}, {_risky(price.risk)}"
 
 
 def how_long(hours: int) -> str:

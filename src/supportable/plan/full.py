@@ -19,7 +19,7 @@ def render(planned: Planned, width: int = 80) -> str:
     """Return the default report followed by the details."""
     page = page_of(planned)
     lines = [*screen(planned, width, whole=True).splitlines(), "", "Details"]
-    lines += [line for one in page.now for line in filled(f"before: {one}", width, 0, 2)]
+    lines += [line for text in page.now for line in filled(f"before: {text}", width, 0, 2)]
     lines += filled(page.answer, width, 0, 2)
     if page.counts_on:
         lines += filled(page.counts_on, width, 0, 2)
@@ -35,8 +35,8 @@ def render(planned: Planned, width: int = 80) -> str:
     lines += _others(page, width)
     if page.core:
         lines += ["", *filled(page.core_head[:1].upper() + page.core_head[1:], width, 0, 2)]
-        for one in page.core:
-            lines += [*_ground(one.ground, 2, width), *(line for fact in one.facts for line in filled(f"- {fact}", width, 4, 6))]
+        for blocker in page.core:
+            lines += [*_ground(blocker.ground, 2, width), *(line for fact in blocker.facts for line in filled(f"- {fact}", width, 4, 6))]
     if page.unread:
         lines += ["", "Not read", *(line for file, reason in page.unread for line in filled(f"{file}: {reason}", width, 2, 4))]
     return "\n".join([*lines, "", *filled(page.model, width, 0, 2)]) + "\n"
@@ -50,8 +50,8 @@ def _way(page: Page, width: int) -> Iterator[str]:
     for step in first.steps:
         yield from _step(step, width)
     yield ""
-    for one in first.after or ("no document applies",):
-        yield from filled(f"after: {one}", width, 0, 2)
+    for text in first.after or ("no document applies",):
+        yield from filled(f"after: {text}", width, 0, 2)
     yield from filled(f"total cost: {first.cost}", width, 0, 2)
 
 
@@ -65,14 +65,14 @@ def _step(step: StepLines, width: int) -> Iterator[str]:
     for ground in step.asked_by[:_ASKED_MAX]:
         yield from filled(f"required by {ground.clause}: " + (f'"{ground.quote}"' if ground.quote else ground.says), width, room, room + 2)
     if len(step.asked_by) > _ASKED_MAX:
-        further = [one.clause for one in step.asked_by[_ASKED_MAX:]]
+        further = [rule.clause for rule in step.asked_by[_ASKED_MAX:]]
         names = ", ".join(further[:_NAMED_MAX]) + (f" and {len(further) - _NAMED_MAX} more" if len(further) > _NAMED_MAX else "")
         yield from filled(f"and by {names}", width, room, room + 2)
 
 
 def _path(path: PathPage, width: int) -> Iterator[str]:
     yield ""
-    for text in (sentence(path.answer), *path.notes, path.looks, *(one.said for one in path.deadlines), path.until):
+    for text in (sentence(path.answer), *path.notes, path.looks, *(deadline.said for deadline in path.deadlines), path.until):
         if text:
             yield from filled(text, width, 0, 2)
     yield from _at("at the start", path.start, 0, width)

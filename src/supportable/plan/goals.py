@@ -95,22 +95,22 @@ class Goals:
     def requirement(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or holds; for a rule of the model, that it is not broken."""
         if number not in self._made:
-            one = self.ground.requirements[number]
+            requirement = self.ground.requirements[number]
             if number in self.space.latitude.lifted:
                 return YES
-            self._pack = one.pack
-            assert one.clause.requires is not None
+            self._pack = requirement.pack
+            assert requirement.clause.requires is not None
             aims = (HOLDS_NOT, FAILS_NOT) if number in self.ground.of_rules or number in self.space.latitude.open else (FAILS, HOLDS)
-            parts = zip((one.clause.applies, one.clause.requires), aims, strict=True)
+            parts = zip((requirement.clause.applies, requirement.clause.requires), aims, strict=True)
             self._made[number] = _join(False, (self._goal(condition, aim, None) for condition, aim in parts))
         return self._made[number]
 
     def harmless(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or that another requirement of its issuer surely does."""
-        one = self.ground.requirements[number]
-        speaks = self.speaking((one.pack.issuer,))
-        self._pack = one.pack
-        return _join(False, (self._goal(one.clause.applies, FAILS, None), speaks))
+        requirement = self.ground.requirements[number]
+        speaks = self.speaking((requirement.pack.issuer,))
+        self._pack = requirement.pack
+        return _join(False, (self._goal(requirement.clause.applies, FAILS, None), speaks))
 
     def speaking(self, issuers: tuple[str, ...]) -> Goal:
         """Return the goal that a requirement of one of these issuers surely applies."""
@@ -123,7 +123,7 @@ class Goals:
         if not self.ground.named:
             return self.speaking(self.ground.issuers)
         if "heard" not in self._made:
-            self._made["heard"] = _join(True, (self.speaking((one,)) for one in self.ground.named))
+            self._made["heard"] = _join(True, (self.speaking((issuer,)) for issuer in self.ground.named))
         return self._made["heard"]
 
     def _applying(self, issuers: Iterable[str]) -> Iterable[Goal]:
@@ -160,7 +160,7 @@ class Goals:
                 number = len(self.space.listings[listing].items)
                 return self._listed(listing, lambda whole: aim.fits(count_holds(operator, bound, number, whole)))
             case InMatrix(name):
-                return self._in_matrix(next(one for one in self._pack.matrices if one.id == name), aim, item)
+                return self._in_matrix(next(matrix for matrix in self._pack.matrices if matrix.id == name), aim, item)
             case Always(truth):
                 return YES if aim.fits(truth) else NO
 
@@ -173,7 +173,7 @@ class Goals:
             if len(self.ground.fitting) > KNOWN_MAX:
                 self.ground.fitting.clear()
             truth = self.ground.truth
-            fits = frozenset(one for one in states if aim.fits(UNKNOWN if one is None else truth(atom, one)))
+            fits = frozenset(state for state in states if aim.fits(UNKNOWN if state is None else truth(atom, state)))
             self.ground.fitting[key] = fits
         return self._leaf(slot, fits, len(fits) == len(states))
 
@@ -184,8 +184,8 @@ class Goals:
         key = (slot, fits)
         found = self._made.get(key)
         if found is None:
-            own = next((one for one in self.space.options(slot) if one.value in fits), None)
-            again = next((one for one in self.space.again(slot) if one.value in fits), None)
+            own = next((option for option in self.space.options(slot) if option.value in fits), None)
+            again = next((option for option in self.space.again(slot) if option.value in fits), None)
             if again is None and None in fits and self.space.resetters(slot):
                 again = Option(ABSENT, 0)
             found = self._made[key] = Leaf(slot, fits, own, again)
@@ -202,7 +202,7 @@ class Goals:
 
     def _items(self, listing: str, part: Condition, aim: Aim, together: bool, neutral: Truth, if_empty: Truth) -> Goal:
         """Return the goal of "every" or "some"; `neutral` is the truth that a complete list adds to its items."""
-        names = [one.name for one in self.space.listings[listing].items]
+        names = [item.name for item in self.space.listings[listing].items]
         over = neutral if names else if_empty
         whole = self._listed(listing, lambda complete: aim.fits(over if complete else UNKNOWN))
         if not names:
@@ -211,7 +211,7 @@ class Goals:
 
     def _same(self, field: str, aim: Aim) -> Goal:
         listing = FIELDS[field].listing or ""
-        slots = [(field, one.name) for one in self.space.listings[listing].items]
+        slots = [(field, item.name) for item in self.space.listings[listing].items]
         keys = dict.fromkeys(_key(field, value) for slot in slots for value in self.space.states(slot) if value is not None)
         whole, partial = self._listed(listing, bool), self._listed(listing, lambda complete: not complete)
         alone = len(slots) < 2
@@ -257,13 +257,13 @@ def _join(together: bool, goals: Iterable[Goal]) -> Goal:
     """Return the conjunction or disjunction of goals, with constant parts folded away."""
     neutral, decisive = (YES, NO) if together else (NO, YES)
     found: dict[Goal, None] = {}
-    for one in goals:
-        if one is decisive:
+    for goal in goals:
+        if goal is decisive:
             return decisive
-        if isinstance(one, Joined) and one.together is together:
-            found.update(dict.fromkeys(one.parts))
-        elif one is not neutral:
-            found[one] = None
+        if isinstance(goal, Joined) and goal.together is together:
+            found.update(dict.fromkeys(goal.parts))
+        elif goal is not neutral:
+            found[goal] = None
     if not found:
         return neutral
     return next(iter(found)) if len(found) == 1 else Joined(together, tuple(found))

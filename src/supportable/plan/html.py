@@ -42,7 +42,7 @@ def render(planned: Planned) -> str:
         state=TONES[shown_status(planned.advice.before)] if planned.advice is not None else "open",
         minding=MINDING,
         instead=INSTEAD,
-        costs=[one.cost for one in ways[0].steps] if ways else [],
+        costs=[step.cost for step in ways[0].steps] if ways else [],
         whole=ways[0].cost if ways else 0,
         bar=bar,
         path=path_page(planned.path) if planned.path is not None else None,

@@ -45,10 +45,10 @@ def render(planned: Planned) -> str:
     calendar.add("version", "2.0")
     calendar.add("x-wr-calname", f"Plan for {said.name}")
     # A phase replaces the rollout steps that are due on the same date.
-    days = {(one.day, one.kind): one for one in (*_of_path(planned, said), *_of_advice(planned, said))}
-    for one in sorted(days.values()):
+    days = {(due.day, due.kind): due for due in (*_of_path(planned, said), *_of_advice(planned, said))}
+    for day in sorted(days.values()):
         event = Event()
-        _fill(event, planned, one.day, f"{said.name} - {one.summary}", "\n".join(filter(None, one.lines)), one.kind)
+        _fill(event, planned, day.day, f"{said.name} - {day.summary}", "\n".join(filter(None, day.lines)), day.kind)
         event.add("transp", "TRANSPARENT")
         calendar.add_component(event)
     if not days:
@@ -65,8 +65,8 @@ def _of_advice(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
     advice = planned.advice
     assert advice is not None
     for phase, told in zip(advice.phases, said.phases, strict=True):
-        steps = (" ".join(filter(None, (f"{one.number}. {one.title}.", one.how, f"{sentence(one.takes)}."))) for one in told.steps)
-        work = "; ".join(inside(one.title) for one in told.steps)
+        steps = (" ".join(filter(None, (f"{step.number}. {step.title}.", step.how, f"{sentence(step.takes)}."))) for step in told.steps)
+        work = "; ".join(inside(step.title) for step in told.steps)
         yield _Day(
             day=phase.by or planned.as_of,
             kind="deadline" if phase.by else "now",
@@ -83,9 +83,9 @@ def _of_path(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
     """Yield the deadlines of single rollout steps."""
     if planned.path is not None:
         path = path_page(planned.path)
-        for one in path.deadlines:
-            summary = f"complete step {one.step}: {_step(path, one.step)}"
-            yield _Day(day=one.day, kind="deadline", summary=summary, lines=(_told(said.headline, path, one),))
+        for deadline in path.deadlines:
+            summary = f"complete step {deadline.step}: {_step(path, deadline.step)}"
+            yield _Day(day=deadline.day, kind="deadline", summary=summary, lines=(_told(said.headline, path, deadline),))
 
 
 def _fill(component: Component, planned: Planned, day: str, summary: str, description: str, kind: str = "deadline") -> None:
@@ -102,11 +102,11 @@ def _step(path: PathPage, number: int) -> str:
     return next(step.title for stage in path.stages for step in stage.steps if step.number == number)
 
 
-def _told(head: str, path: PathPage, one: Deadline) -> str:
-    steps = [f"step {step.number}: {step.title}" for stage in path.stages for step in stage.steps if step.number <= one.step]
-    return "\n".join([head, f"{sentence(one.said)}.", *map(_clause, one.then), *steps])
+def _told(head: str, path: PathPage, deadline: Deadline) -> str:
+    steps = [f"step {step.number}: {step.title}" for stage in path.stages for step in stage.steps if step.number <= deadline.step]
+    return "\n".join([head, f"{sentence(deadline.said)}.", *map(_clause, deadline.then), *steps])
 
 
-def _clause(one: Requirement) -> str:
-    ground = ground_of(one)
+def _clause(requirement: Requirement) -> str:
+    ground = ground_of(requirement)
     return f"{ground.clause}: {ground.quote or ground.says}" + (f" - {ground.place}" if ground.place else "")

@@ -41,7 +41,8 @@ def _current_minors(node: Known, answers: After) -> Iterator[int]:
     minors, now = minor_releases(family_of(node.get(SYSTEM))), node.get(MINOR)
     if minors is None or not isinstance(now, int):
         return
-    pack = next((one.pack for one in answers.packs if any(first.id == minors.document for first in one.pack.documents[:1])), None)
+    packs = (compiled.pack for compiled in answers.packs)
+    pack = next((pack for pack in packs if any(first.id == minors.document for first in pack.documents[:1])), None)
     bought = node.get(BOUGHT, minors.editions.get(str(node.get(EDITION))))
     fixed: list[int] = []
     minor = now

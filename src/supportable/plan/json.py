@@ -42,16 +42,16 @@ def render(planned: Planned) -> str:
         "proven": plan.proven,
         "all_told": plan.all_told,
         "at_least": plan.at_least if plan.ways or plan.met else None,
-        "now": [_verdict(one) for one in plan.now if one.applies],
-        "first": [_step(one) for one in plan.first],
-        "ways": [_way(one) for one in plan.ways],
-        "minding": [requirement(one) for one in plan.minding],
-        "core": [_blocked(one) for one in plan.core],
+        "now": [_verdict(verdict) for verdict in plan.now if verdict.applies],
+        "first": [_step(step) for step in plan.first],
+        "ways": [_way(way) for way in plan.ways],
+        "minding": [requirement(duty) for duty in plan.minding],
+        "core": [_blocked(blocker) for blocker in plan.core],
         "core_smallest": plan.core_smallest,
         "advice": _advice(planned),
         "path": path_tree(planned.path) if planned.path is not None else None,
         "read": [{"file": printable(file), "reader": reader} for file, reader in planned.read],
-        "unread": [{"file": printable(one.file), "reason": printable(one.reason)} for one in planned.unread],
+        "unread": [{"file": printable(unread.file), "reason": printable(unread.reason)} for unread in planned.unread],
     }
     return json.dumps(tree, indent=2, ensure_ascii=False) + "\n"
 
@@ -76,19 +76,21 @@ def _advice(planned: Planned) -> Json | None:
         "notes": list(said.notes),
         "offers": [
             {
-                "name": one.name,
-                "issuer": one.issuer,
-                "product": one.product,
-                "bought": one.bought,
-                "covers": one.covers,
-                "from": day_after(one.ends) if one.ends else None,
-                "until": one.until,
+                "name": offer.name,
+                "issuer": offer.issuer,
+                "product": offer.product,
+                "bought": offer.bought,
+                "covers": offer.covers,
+                "from": day_after(offer.ends) if offer.ends else None,
+                "until": offer.until,
             }
-            for one in advice.offers
+            for offer in advice.offers
         ],
-        "questions": [{"text": printable(one.text), "fields": list(one.fields), "how": one.how} for one in said.questions],
-        "not_covered": [printable(one) for one in last.not_covered],
-        "assumed": [printable(one.text) for one in last.assumed],
+        "questions": [
+            {"text": printable(question.text), "fields": list(question.fields), "how": question.how} for question in said.questions
+        ],
+        "not_covered": [printable(text) for text in last.not_covered],
+        "assumed": [printable(assumption.text) for assumption in last.assumed],
     }
 
 
@@ -130,8 +132,8 @@ def _way(way: Way) -> Json:
     return {
         "cost": way.cost,
         "price": way.price._asdict(),
-        "steps": [_step(one) for one in way.steps],
-        "after": [_verdict(one) for one in way.verdicts if one.applies],
+        "steps": [_step(step) for step in way.steps],
+        "after": [_verdict(verdict) for verdict in way.verdicts if verdict.applies],
     }
 
 
@@ -139,18 +141,18 @@ def _step(step: Step) -> Json:
     return {
         "kind": step.kind,
         "field": step.field,
-        "items": [printable(one) for one in step.items],
+        "items": [printable(item) for item in step.items],
         "now": [
-            {"item": owner and printable(owner), "value": shown(fact), "sources": [str(one) for one in fact.sources]}
+            {"item": owner and printable(owner), "value": shown(fact), "sources": [str(source) for source in fact.sources]}
             for owner, fact in step.old
         ],
-        "values": [value(one) for one in step.values],
+        "values": [value(target) for target in step.values],
         "unusual": step.unusual,
         "does": step.does,
         "cost": step.cost,
         "price": step.price._asdict(),
         "otherwise": _price(step.otherwise),
-        "asked_by": [requirement(one) for one in step.needed],
+        "asked_by": [requirement(needed) for needed in step.needed],
     }
 
 
@@ -158,16 +160,16 @@ def _price(price: Price | None) -> Json | None:
     return price._asdict() if price is not None else None
 
 
-def _blocked(one: Blocked) -> Json:
-    return {**requirement(one.requirement), "facts": [_obstacle(fact) for fact in one.obstacles]}
+def _blocked(blocked: Blocked) -> Json:
+    return {**requirement(blocked.requirement), "facts": [_obstacle(fact) for fact in blocked.obstacles]}
 
 
-def _obstacle(one: Obstacle) -> Json:
+def _obstacle(obstacle: Obstacle) -> Json:
     return {
-        "field": one.field,
-        "items": [printable(item) for item in one.items],
-        "value": shown(one.fact),
-        "fixed": one.why or None,
-        "could_be": [value(could) for could in one.could_be],
-        "released_later": [{"value": value(later), "day": day} for later, day in one.later],
+        "field": obstacle.field,
+        "items": [printable(item) for item in obstacle.items],
+        "value": shown(obstacle.fact),
+        "fixed": obstacle.why or None,
+        "could_be": [value(could) for could in obstacle.could_be],
+        "released_later": [{"value": value(later), "day": day} for later, day in obstacle.later],
     }

@@ -11,20 +11,20 @@ from supportable.verdict.words import cited
 Json = dict[str, object]
 
 
-def requirement(one: Requirement | Finding) -> Json:
+def requirement(rule: Requirement | Finding) -> Json:
     """Return a clause with its quotation and location, or a rule of the cost model."""
-    if not one.clause.citation.document:
-        return {"rule": one.clause.id, "says": one.clause.says}
-    place = cited(one.clause, one.pack)
+    if not rule.clause.citation.document:
+        return {"rule": rule.clause.id, "says": rule.clause.says}
+    place = cited(rule.clause, rule.pack)
     return {
-        "issuer": one.pack.issuer,
-        "clause": one.clause.id,
-        "says": printable(one.clause.says),
+        "issuer": rule.pack.issuer,
+        "clause": rule.clause.id,
+        "says": printable(rule.clause.says),
         "quote": place.quote,
         "place": place.place,
     }
 
 
-def value(one: Value | _Absent) -> object:
+def value(held: Value | _Absent) -> object:
     """Return a value, or null if it is known to be absent."""
-    return None if one is ABSENT else one
+    return None if held is ABSENT else held

@@ -24,20 +24,20 @@ def later_packs(
     without: Collection[str] = (),
 ) -> Iterator[Compiled]:
     """Yield the packs of a later date, reduced to the requirements that differ from today's and filtered by `only` and `without`."""
-    before = {one.pack.id: one.pack for one in now}
+    before = {compiled.pack.id: compiled.pack for compiled in now}
     # Extended support also ends, so include the later date's offers and the requirements that they lift.
-    lifted = {name for one in now for clause in one.pack.clauses if clause.offer for name in clause.offer.lifts}
-    for one in then:
-        changed = (clause for clause in _changed(before[one.pack.id], one.pack, lifted) if clause.id not in without)
+    lifted = {name for compiled in now for clause in compiled.pack.clauses if clause.offer for name in clause.offer.lifts}
+    for compiled in then:
+        changed = (clause for clause in _changed(before[compiled.pack.id], compiled.pack, lifted) if clause.id not in without)
         clauses = tuple(clause for clause in changed if only is None or clause.id in only)
-        clauses += tuple(clause for clause in one.pack.clauses if clause.offer is not None)
+        clauses += tuple(clause for clause in compiled.pack.clauses if clause.offer is not None)
         if clauses:
-            yield compile_pack(one.pack._replace(id=f"{one.pack.id}{LATER}{day}", clauses=clauses))
+            yield compile_pack(compiled.pack._replace(id=f"{compiled.pack.id}{LATER}{day}", clauses=clauses))
 
 
 def _changed(before: Pack, after: Pack, lifted: Collection[str]) -> Iterator[Clause]:
-    same = {one.id for one, other in zip(before.matrices, after.matrices, strict=False) if one == other}
-    known = {one.id: one for one in before.clauses}
+    same = {matrix.id for matrix, other in zip(before.matrices, after.matrices, strict=False) if matrix == other}
+    known = {clause.id: clause for clause in before.clauses}
     for clause in after.clauses:
         if clause.kind != "requirement":
             continue

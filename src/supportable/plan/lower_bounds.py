@@ -101,28 +101,28 @@ class Bounds:
 def _either(ways: Iterable[Repair]) -> Repair:
     """Return the bound for a disjunction: the cheapest cost, with the slots of all parts."""
     best, slots = IMPOSSIBLE, 0
-    for one in ways:
-        if one is DONE:
+    for way in ways:
+        if way is DONE:
             return DONE
-        slots |= one.slots
-        if one.cost < best.cost:
-            best = one
+        slots |= way.slots
+        if way.cost < best.cost:
+            best = way
     return best if best.slots == slots else best._replace(slots=slots)
 
 
 def _together(ways: Iterable[Repair]) -> Repair:
     """Return the bound for a conjunction: the sum over parts that share no slot, most expensive first."""
     wanted = []
-    for one in ways:
-        if one.cost == NEVER:
+    for repair in ways:
+        if repair.cost == NEVER:
             return IMPOSSIBLE
-        if one is not DONE:
-            wanted.append(one)
+        if repair is not DONE:
+            wanted.append(repair)
     if len(wanted) < 2:
         return wanted[0] if wanted else DONE
-    wanted.sort(key=lambda one: -one.cost)
+    wanted.sort(key=lambda repair: -repair.cost)
     cost = slots = 0
-    for one in wanted:
-        if not one.slots & slots:
-            cost, slots = cost + one.cost, slots | one.slots
+    for repair in wanted:
+        if not repair.slots & slots:
+            cost, slots = cost + repair.cost, slots | repair.slots
     return wanted[0]._replace(cost=cost, slots=slots)

@@ -117,6 +117,7 @@ class Planning:
         )
         _check_issuers(wish.issuers, {compiled.pack.issuer for compiled in self.packs.today})
         self.asked = [compiled for compiled in self.packs.today if not wish.issuers or compiled.pack.issuer in wish.issuers]
+        self._issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.asked))
         self._grounds: dict[object, Grounds] = {}
         self._days: dict[object, Days] = {}
         self._shared: dict[tuple[str, bool], SharedAnswers] = {}
@@ -148,10 +149,7 @@ class Planning:
     def plan(
         self, known: Deployment, *, say: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
     ) -> Planned:
-        """Return the plan for one deployment. With `among_many`, a named issuer need not apply to every deployment.
-
-        `before` is the current answer, if a fleet has already computed it.
-        """
+        """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
         wish, question, model = self.wish, self.question, self.model
         read = with_lasting_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._waivers_on(question.as_of)
@@ -163,7 +161,7 @@ class Planning:
         # If the model lets plans guess the identifying fields, any issuer may turn out to be involved.
         first = footing.first if model.first else ()
         named = () if among_many else wish.issuers
-        involved = named or (footing.ground.involved if first == footing.first else tuple({one.pack.issuer: None for one in self.asked}))
+        involved = named or (footing.ground.involved if first == footing.first else self._issuers)
         answers_on = partial(self._answers_on, deployment=deployment, involved=involved, brief=among_many)
         answers, key = answers_on(question.as_of), (named, involved)
         terms = Terms(wish.level, named, wish.keep, wish.allow, model, (wanted(wish.want),) if wish.want else ())
@@ -191,7 +189,7 @@ class Planning:
             # Work that is due later is ordered by the plan that is made then.
             chosen = advice.leading.choice if advice.leading is not None else way.choice
             due = {slot: value for slot, value in chosen.items() if slot[0] != MINOR or slot in way.choice}
-            small = [one.field for one in takewhile(lambda one: one.field not in LARGE, advice.first)]
+            small = [step.field for step in takewhile(lambda step: step.field not in LARGE, advice.first)]
             path = path_to(*aims.walk(reached.opened, due, first=small), wish.out_at_once, answers.days)
         return Planned(
             plan=found._replace(ways=(as_advised(way, advice), *found.ways[1:])) if way is not None else found,
@@ -218,9 +216,9 @@ def years_after(day: str, years: int) -> str:
 
 
 def _check_issuers(named: Iterable[str], known: Iterable[str]) -> None:
-    for one in named:
-        if one not in known:
-            raise unknown_word(one, sorted(known), "vendor")
+    for issuer in named:
+        if issuer not in known:
+            raise unknown_word(issuer, sorted(known), "vendor")
 
 
 def _check_conflicts(judgement: Judgement, fields: Iterable[str]) -> None:
@@ -240,9 +238,9 @@ def _disputed(deployment: Deployment, fields: Iterable[str]) -> Iterator[tuple[t
         owners = [("", deployment.fact(field))]
         if listing is not None:
             listings[listing] = None
-            owners = [(f" of {one.name}", one.fact(field)) for one in deployment.listing(listing).items]
+            owners = [(f" of {item.name}", item.fact(field)) for item in deployment.listing(listing).items]
         yield from (((field, owner), fact.reason) for owner, fact in owners if isinstance(fact, Unknown) and fact.disputed)
-    yield from (((one, ""), deployment.listing(one).reason) for one in listings if deployment.listing(one).disputed)
+    yield from (((listing, ""), deployment.listing(listing).reason) for listing in listings if deployment.listing(listing).disputed)
 
 
 def render(planned: Planned, form: str, width: int = 80, full: bool = False) -> str:

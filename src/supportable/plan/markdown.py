@@ -21,14 +21,14 @@ def render(planned: Planned) -> str:
     lines = [f"# {prose(page.name)}", "", f"**{prose(said.headline)}**", "", f"{prose(sentence(page.asked))}."]
     lines += ["", prose(said.answer)] if said.answer else []
     for title, body in (
-        ("What to do", [*_phases(said), *(f"- {prose(one)}" for one in said.notes)]),
+        ("What to do", [*_phases(said), *(f"- {prose(note)}" for note in said.notes)]),
         ("What blocks a plan", [f"- {prose(f'{text} {held}'.strip())}" for text, held in said.walls]),
-        ("Rollout order", [*([f"{number}. {prose(one)}" for number, one in enumerate(said.order, 1)]), *_after(said.on_the_way)]),
-        ("Extended support", [f"- {prose(one)}" for one in said.offers]),
-        ("Ask the vendor", [f"- {prose(one)}" for one in said.ask]),
-        ("Check before you start", [f"- [ ] {prose(one.text)} {prose(one.how)}".rstrip() for one in said.questions]),
-        ("Assumptions", [f"- {prose(one)}" for one in said.ordinary]),
-        (MINDING, [f"- {prose(one.says)} ({code(one.clause)})" for one in page.minding]),
+        ("Rollout order", [*([f"{number}. {prose(text)}" for number, text in enumerate(said.order, 1)]), *_after(said.on_the_way)]),
+        ("Extended support", [f"- {prose(offer)}" for offer in said.offers]),
+        ("Ask the vendor", [f"- {prose(text)}" for text in said.ask]),
+        ("Check before you start", [f"- [ ] {prose(question.text)} {prose(question.how)}".rstrip() for question in said.questions]),
+        ("Assumptions", [f"- {prose(text)}" for text in said.ordinary]),
+        (MINDING, [f"- {prose(duty.says)} ({code(duty.clause)})" for duty in page.minding]),
         (
             "Steps and the rules that require them",
             [*_standings(page), "", f"{prose(sentence(page.answer))}.", *_counts(page), "", *_steps(page)],
@@ -80,8 +80,8 @@ def _standings(page: Page) -> Iterator[str]:
         return
     yield "| Vendor | Before | After |" if page.ways else "| Vendor | Now |"
     yield "| --- | --- | --- |" if page.ways else "| --- | --- |"
-    for one in page.standings:
-        yield f"| {_cell(one.issuer)} | {_cell(one.now)} |" + (f" {_cell(one.after)} |" if page.ways else "")
+    for standing in page.standings:
+        yield f"| {_cell(standing.issuer)} | {_cell(standing.now)} |" + (f" {_cell(standing.after)} |" if page.ways else "")
 
 
 def _cell(text: str) -> str:
@@ -105,8 +105,8 @@ def _step(step: StepLines) -> Iterator[str]:
     for text in (*step.now, step.must, get_it, step.otherwise, step.costs):
         if text:
             yield f"    - {prose(text)}"
-    for one in step.asked_by:
-        yield f"    - required by {_ground(one)}"
+    for rule in step.asked_by:
+        yield f"    - required by {_ground(rule)}"
 
 
 def _path(path: PathPage) -> Iterator[str]:
@@ -115,7 +115,7 @@ def _path(path: PathPage) -> Iterator[str]:
         *path.notes,
         path.looks,
         f"at the start: {_at(path.start)}",
-        *(one.said for one in path.deadlines),
+        *(deadline.said for deadline in path.deadlines),
         path.until,
     ):
         if text:
@@ -137,7 +137,12 @@ def _path(path: PathPage) -> Iterator[str]:
     for ground, by in path.blocked:
         yield f"- {_ground(ground)}; {prose(by)}"
     if path.clauses:
-        yield from ("", "### Rules not met during the rollout or after its deadlines", "", *(f"- {_ground(one)}" for one in path.clauses))
+        yield from (
+            "",
+            "### Rules not met during the rollout or after its deadlines",
+            "",
+            *(f"- {_ground(clause)}" for clause in path.clauses),
+        )
 
 
 def _at(at: AtLines) -> str:
@@ -159,11 +164,11 @@ def _core(page: Page) -> Iterator[str]:
         return
     yield f"{prose(sentence(page.core_reason))}:"
     yield ""
-    for one in page.core:
-        yield f"- {_ground(one.ground)}"
-        yield from (f"  - {prose(fact)}" for fact in one.facts)
+    for blocker in page.core:
+        yield f"- {_ground(blocker.ground)}"
+        yield from (f"  - {prose(fact)}" for fact in blocker.facts)
 
 
-def _ground(one: RequirementLines) -> str:
-    said = f"“{prose(one.quote)}”" if one.quote else prose(one.says)
-    return f"{code(one.clause)}: {said}" + (f" — {prose(one.place)}" if one.place else "")
+def _ground(requirement_lines: RequirementLines) -> str:
+    said = f"“{prose(requirement_lines.quote)}”" if requirement_lines.quote else prose(requirement_lines.says)
+    return f"{code(requirement_lines.clause)}: {said}" + (f" — {prose(requirement_lines.place)}" if requirement_lines.place else "")

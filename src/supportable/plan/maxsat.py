@@ -43,7 +43,7 @@ def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None 
             choice = formula.cheapest()
             if choice is None or formula.cost >= below:
                 return Found(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=rounds)
-            left = [one for one in planner.in_the_way_of(choice) if only is None or one in only or one == NOBODY_SPEAKS]
+            left = [number for number in planner.in_the_way_of(choice) if only is None or number in only or number == NOBODY_SPEAKS]
             if not left:
                 return Found(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, looked_at=rounds)
             formula.add(left)
@@ -146,14 +146,14 @@ class _Formula:
         # Slots are numbered on first use and the solver breaks ties by number, so sort for a stable result.
         for slot, value in sorted(work, key=str):
             states = self._of(slot)
-            literals += [self._own[slot]] if value is LOOKED else [one.literal for one in states[1:] if one.value == value][:1]
-        self._hard(*(-one for one in literals))
+            literals += [self._own[slot]] if value is LOOKED else [state.literal for state in states[1:] if state.value == value][:1]
+        self._hard(*(-literal for literal in literals))
 
     def _literal(self, goal: Goal) -> int:
         """Return a literal that implies the goal."""
         if goal not in self._literals:
             if isinstance(goal, Leaf):
-                literals = [one.literal for one in self._of(goal.slot) if one.value in goal.fits]
+                literals = [state.literal for state in self._of(goal.slot) if state.value in goal.fits]
                 self._literals[goal] = self._join(False, literals)
             else:
                 self._literals[goal] = self._join(goal.together, [self._literal(part) for part in goal.parts])
@@ -178,18 +178,18 @@ class _Formula:
             unset = [_State(self._new(), None)]
             again = [_State(self._new(), option.value) for option in self.space.options(slot, True)]
         states = (held, *own, *unset, *again)
-        self._exactly_one([one.literal for one in states])
-        self._price([(one.literal, option.cost) for one, option in zip(own, options, strict=True)])
-        self._choosing.update((one.literal, (slot, one.value)) for one in (*own, *again))
-        self._own[slot] = self._either([one.literal for one in own])
+        self._exactly_one([state.literal for state in states])
+        self._price([(state.literal, option.cost) for state, option in zip(own, options, strict=True)])
+        self._choosing.update((state.literal, (slot, state.value)) for state in (*own, *again))
+        self._own[slot] = self._either([state.literal for state in own])
         if resetters:
             for by in resetters:
                 self._of(by)
             reset = self._either([self._own[by] for by in resetters])
-            for one in (held, *own):
-                self._hard(-one.literal, -reset)
-            for one in (*unset, *again):
-                self._hard(-one.literal, reset)
+            for state in (held, *own):
+                self._hard(-state.literal, -reset)
+            for state in (*unset, *again):
+                self._hard(-state.literal, reset)
         return states
 
     def _price(self, priced: Sequence[tuple[int, int]]) -> None:
@@ -209,8 +209,8 @@ class _Formula:
     def _exactly_one(self, literals: Sequence[int]) -> None:
         self._hard(*literals)
         if len(literals) <= PAIRS_MAX:
-            for one, other in combinations(literals, 2):
-                self._hard(-one, -other)
+            for first, other in combinations(literals, 2):
+                self._hard(-first, -other)
             return
         before = NO
         for literal in literals:
@@ -225,8 +225,8 @@ class _Formula:
         """Return a literal that is true if and only if one of these is."""
         either = self._new()
         self._hard(-either, *literals)
-        for one in literals:
-            self._hard(-one, either)
+        for literal in literals:
+            self._hard(-literal, either)
         return either
 
     def _join(self, together: bool, literals: Iterable[int]) -> int:
@@ -240,7 +240,7 @@ class _Formula:
         key = (together, found)
         if key not in self._joined:
             joined = self._joined[key] = self._new()
-            for clause in [(one,) for one in sorted(found)] if together else [sorted(found)]:
+            for clause in [(literal,) for literal in sorted(found)] if together else [sorted(found)]:
                 self._hard(-joined, *clause)
         return self._joined[key]
 
@@ -250,7 +250,7 @@ class _Formula:
 
     def _hard(self, *literals: int) -> None:
         if YES not in literals:
-            self._write([one for one in literals if one != NO] or [NO])
+            self._write([literal for literal in literals if literal != NO] or [NO])
 
     def _write(self, clause: list[int], weight: int | None = None) -> None:
         """Add a clause. A clause with a weight may be violated at that cost."""

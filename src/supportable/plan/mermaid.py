@@ -19,13 +19,13 @@ def render(planned: Planned) -> str:
     """Return the flowchart."""
     path = path_page(planned.path) if planned.path is not None else None
     later = said_of(planned).phases[1:] if path is not None else ()
-    lines = ["flowchart TD", *(f"    {one}" for one in _lines(page_of(planned), path, later))]
+    lines = ["flowchart TD", *(f"    {line}" for line in _lines(page_of(planned), path, later))]
     return "\n".join([*lines, *(f"    classDef {name} {look}" for name, look in COLOURS.items())]) + "\n"
 
 
 def _lines(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Iterator[str]:
-    said = [f"{one.issuer}: {one.now}" for one in page.standings] or ["no document applies"]
-    yield f"now[{label([page.name, page.asked, *said])}]:::{worst_of(one.now_state for one in page.standings)}"
+    said = [f"{standing.issuer}: {standing.now}" for standing in page.standings] or ["no document applies"]
+    yield f"now[{label([page.name, page.asked, *said])}]:::{worst_of(standing.now_state for standing in page.standings)}"
     if page.ways:
         yield from _chain(page, path, later)
     else:
@@ -42,9 +42,9 @@ def _lines(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
 def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Iterator[str]:
     """Yield the steps in order; for a rollout, the checks and then the stages."""
     first = page.ways[0]
-    steps = [one for one in first.steps if path is None or one.kind == "look"]
+    steps = [step for step in first.steps if path is None or step.kind == "look"]
     before, arrow = "now", "-->"
-    along = [*(f"step{one.number}" for one in steps), "begin" if path is not None else "after"]
+    along = [*(f"step{step.number}" for step in steps), "begin" if path is not None else "after"]
     for step, then in zip(steps, along[1:], strict=True):
         name = f"step{step.number}"
         opened, closed = ("{{", "}}") if step.kind == "look" else ("[", "]")
@@ -64,7 +64,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
         for stage in path.stages:
             yield from _stage(stage)
         walk = [step.number for stage in path.stages for step in stage.steps]
-        due = {one.step: one.day for one in path.deadlines}
+        due = {deadline.step: deadline.day for deadline in path.deadlines}
         for number in walk:
             dated = f"|{label(['by ' + due[number]])}|" if number in due else ""
             yield f"{before} -->{dated} walk{number}"
@@ -73,17 +73,20 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
             name = f"later{phase.steps[0].number}"
             # The rollout ends where the later phases begin.
             until_then = [path.until] if path.until and phase is later[0] else []
-            yield f"{name}[{label([*until_then, phase.title, *(f'{one.title}: {one.takes}' for one in phase.steps)])}]"
+            yield f"{name}[{label([*until_then, phase.title, *(f'{step.title}: {step.takes}' for step in phase.steps)])}]"
             yield f"{before} --> {name}"
             before = name
-    after = [f"{one.issuer}: {one.after}" for one in page.standings if one.after_state != "silent"] or ["no document applies"]
+    after = [f"{standing.issuer}: {standing.after}" for standing in page.standings if standing.after_state != "silent"] or [
+        "no document applies"
+    ]
     ended = [path.until] if path is not None and path.until and not later else []
-    yield f"after([{label([*after, *ended, f'total cost: {first.cost}'])}]):::{worst_of(one.after_state for one in page.standings)}"
+    state = worst_of(standing.after_state for standing in page.standings)
+    yield f"after([{label([*after, *ended, f'total cost: {first.cost}'])}]):::{state}"
     yield f"{before} {arrow} after"
     if any(step.kind == "look" and not step.mended for step in steps):
         yield f"again([{label(['plan again with the actual value'])}])"
     if page.minding:
-        yield f"minding[{label([MINDING, *(f'{one.says} ({one.clause})' for one in page.minding)])}]"
+        yield f"minding[{label([MINDING, *(f'{duty.says} ({duty.clause})' for duty in page.minding)])}]"
         yield "after -.- minding"
     for number, way in enumerate(page.ways[1:], 2):
         yield f"way{number}[{label(['an alternative at the same cost', *way.differs])}]"
@@ -93,7 +96,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
 def _begun(path: PathPage) -> Iterator[str]:
     yield from (text for text in (path.answer, *path.notes, path.looks) if text)
     yield from _at("at the start", path.start)
-    yield from (one.said for one in path.deadlines)
+    yield from (deadline.said for deadline in path.deadlines)
     yield from (f"{ground.clause}: {ground.quote or ground.says}; {by}" for ground, by in path.blocked)
 
 
@@ -117,7 +120,7 @@ def _at(when: str, at: AtLines) -> Iterator[str]:
 def _step(step: StepLines) -> Iterator[str]:
     yield f"step {step.number}: {step.title}"
     yield from (text for text in (step.must, step.costs) if text)
-    yield from (f"required by {one.clause}" for one in step.asked_by)
+    yield from (f"required by {rule.clause}" for rule in step.asked_by)
 
 
 def _core(page: Page) -> Iterator[str]:
@@ -125,11 +128,11 @@ def _core(page: Page) -> Iterator[str]:
         return
     yield f"why[{label([page.core_head])}]"
     yield f"{'after' if page.ways else 'answer'} -.- why"
-    for number, one in enumerate(page.core, 1):
-        yield f"core{number}[{label([*_ground(one.ground), *one.facts])}]"
+    for number, blocker in enumerate(page.core, 1):
+        yield f"core{number}[{label([*_ground(blocker.ground), *blocker.facts])}]"
         yield f"why -.- core{number}"
 
 
-def _ground(one: RequirementLines) -> Iterator[str]:
-    yield f"{one.clause} ({one.issuer})" if one.issuer else one.clause
-    yield f"“{one.quote}”" if one.quote else one.says
+def _ground(requirement_lines: RequirementLines) -> Iterator[str]:
+    yield f"{requirement_lines.clause} ({requirement_lines.issuer})" if requirement_lines.issuer else requirement_lines.clause
+    yield f"“{requirement_lines.quote}”" if requirement_lines.quote else requirement_lines.says

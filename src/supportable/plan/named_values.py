@@ -17,7 +17,7 @@ def with_identifiers(node: Node, field: str | None = None) -> Node:
         case Table(pairs, place):
             return Table([(key, with_identifiers(value, key.text if key.text in FIELDS else field)) for key, value in pairs], place)
         case Items(items, place):
-            return Items([with_identifiers(one, field) for one in items], place)
+            return Items([with_identifiers(item, field) for item in items], place)
         case Scalar(text, place) if field is not None and FIELDS[field].values and text not in (*FIELDS[field].values, "none"):
             value = understand(text, field=field).fields.get(field)
             return node if value is None else Scalar("none" if value is ABSENT else str(value), place, node.quoted)

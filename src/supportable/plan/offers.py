@@ -44,13 +44,13 @@ def offers_of(answers: After, *, ends: str | None = None) -> Iterator[Offer]:
     failures = answers.failures()
     ended = {failure.judged.clause.id for failure in failures if not failure.bought}
     for compiled in answers.packs if failures else ():
-        selling = [(at, one, one.offer) for at, one in enumerate(compiled.pack.clauses) if one.offer is not None]
+        selling = [(at, clause, clause.offer) for at, clause in enumerate(compiled.pack.clauses) if clause.offer is not None]
         codes = compiled.run(known.values, listings_of(known)).outcomes if selling else ()
         for at, clause, offer in selling:
             having = [failure.offered for failure in failures if failure.bought and failure.offer == offer]
             if codes[at] == NOT_APPLICABLE or not (having or ended.intersection(offer.lifts)):
                 continue
-            rows = list(rows_asked(clause.applies, {one.id: one for one in compiled.pack.matrices}, known))
+            rows = list(rows_asked(clause.applies, {matrix.id: matrix for matrix in compiled.pack.matrices}, known))
             # If nodes run different releases, an offer may be on sale for only some of them.
             served = {node for _, row, node in rows if row.dates.begun_by(answers.as_of) and not row.dates.over_by(answers.as_of)}
             rows = [(table, row, node) for table, row, node in rows if node in served]
@@ -69,12 +69,18 @@ def offers_of(answers: After, *, ends: str | None = None) -> Iterator[Offer]:
 def _product(known: Deployment, field: str, nodes: Collection[str | None]) -> str:
     """Return the oldest release on these nodes, or on all nodes if none matches."""
     items = known.listing("nodes").items
-    around = (known.values, *(one.values for one in [one for one in items if one.name in nodes] or items))
-    name = joined(names_of(field, [one[field] for one in around if field in one])[:1])
-    packs = names_of(_PACK, [one[_PACK] for one in around if isinstance(one.get(_PACK), int) and one[_PACK]]) if field == SYSTEM else []
+    around = (known.values, *(node.values for node in [item for item in items if item.name in nodes] or items))
+    name = joined(names_of(field, [values[field] for values in around if field in values])[:1])
+    packs = (
+        names_of(_PACK, [values[_PACK] for values in around if isinstance(values.get(_PACK), int) and values[_PACK]])
+        if field == SYSTEM
+        else []
+    )
     return f"{name} {packs[0]}" if len(packs) == 1 else name
 
 
 def _covers(clause: Clause) -> str:
     """Return a clause's text without the sentences about being on sale or about verdicts."""
-    return " ".join(one for one in re.split(r"(?<=\.) ", clause.says) if not re.search("verdict|(is|are) sold|can be had", one))
+    return " ".join(
+        sentence for sentence in re.split(r"(?<=\.) ", clause.says) if not re.search("verdict|(is|are) sold|can be had", sentence)
+    )

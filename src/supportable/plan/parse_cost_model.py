@@ -59,7 +59,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
         given=given,
         weights=under.weights if weights is None else _price(weights, problems),
         name=name.text if name else "",
-        rules=(*(one for one in under.rules if one.id not in {rule.id for rule in own}), *own),
+        rules=(*(rule for rule in under.rules if rule.id not in {rule.id for rule in own}), *own),
         first=under.first if tree.get("first") is None else _fields(tree, "first", problems),
         usual={**under.usual, **_usual(tree, problems)},
         released=_released(tree, under, problems),
@@ -70,9 +70,9 @@ def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[V
     """Return the release dates on top of the base model's, for every ordered field that has the release."""
     found = {field: dict(days) for field, days in under.released.items()}
     for value, day in _pairs(tree, "released", problems):
-        fields = [one.name for one in FIELDS.values() if one.ordered and value.text in one.values]
+        fields = [field.name for field in FIELDS.values() if field.ordered and value.text in field.values]
         if not fields:
-            known = (text for one in FIELDS.values() if one.ordered for text in one.values)
+            known = (text for field in FIELDS.values() if field.ordered for text in field.values)
             problems.say(f"unknown release `{value.text}`", value.place, near(value.text, known, _FIELDS_HINT))
         elif not isinstance(day, Scalar) or not is_day(day.text):
             problems.say(f"`{value.text}` has no valid date", day.place, "write its release date as YYYY-MM-DD")
@@ -117,12 +117,12 @@ def _rules(tree: Table, problems: Problems) -> list[Rule]:
             continue
         known_keys(node, _RULE, problems)
         why = needed(node, "why", problems, "give the reason and its source in one sentence")
-        parts = [node.get(one) for one in ("if", "then")]
+        parts = [node.get(name) for name in ("if", "then")]
         if None in parts:
             problems.say("`if` or `then` is missing", node.place, "write conditions as in a pack")
             continue
-        conditions = [parse_condition(with_identifiers(one), problems) for one in parts if one is not None]
-        if any(isinstance(one, InMatrix) for condition in conditions for one in walk(condition)):
+        conditions = [parse_condition(with_identifiers(part), problems) for part in parts if part is not None]
+        if any(isinstance(part, InMatrix) for condition in conditions for part in walk(condition)):
             problems.say(
                 f"the rule `{key.text}` refers to a table, but a cost model has no tables", node.place, "list the compatible values instead"
             )
@@ -151,7 +151,7 @@ def _work(tree: Table, problems: Problems) -> dict[str, Work]:
             continue
         known_keys(node, _WORK, problems)
         says, further = needed(node, "says", problems), node.get("further")
-        own = Table([(one, value) for one, value in node.pairs if one.text in Price._fields], node.place)
+        own = Table([(part, value) for part, value in node.pairs if part.text in Price._fields], node.place)
         found[key.text] = Work(
             name=key.text,
             says=says.text if says else "",
@@ -174,7 +174,7 @@ def _yes(node: Table, key: str, hint: str, problems: Problems) -> bool:
 
 def _price(node: Node, problems: Problems) -> Price:
     if not isinstance(node, Table):
-        problems.say("a price must be a mapping", node.place, f"write `{{{', '.join(f'{one}: 1' for one in Price._fields)}}}`")
+        problems.say("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in Price._fields)}}}`")
         return Price()
     known_keys(node, Price._fields, problems)
     points = {}
@@ -232,8 +232,8 @@ def _fields(node: Table, key: str, problems: Problems) -> tuple[str, ...]:
     if not isinstance(written, Items):
         problems.say(f"`{key}` must be a list of fields", written.place, f"write `{key}: [FIELD, FIELD]`")
         return ()
-    named = [one for one in written.items if isinstance(one, Scalar) and _is_field(one, problems)]
-    return tuple(one.text for one in named)
+    named = [item for item in written.items if isinstance(item, Scalar) and _is_field(item, problems)]
+    return tuple(scalar.text for scalar in named)
 
 
 def _pairs(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:

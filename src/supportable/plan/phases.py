@@ -38,10 +38,14 @@ class DueWork(NamedTuple):
 def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers: After, bought: Sequence[Offer]) -> list[DueWork]:
     """Group steps by the end of support of what they replace, or by the end of the extended support `bought` for it."""
     today = _due_now(planner, choice, work)
-    later = [one for one in work if one not in today]
+    later = [step for step in work if step not in today]
     ends = [
         _put_off(step, bought)
-        or answers.due(planner, part_of(planner, choice, [one for one in work if one is not step]), {one.clause.id for one in step.needed})
+        or answers.due(
+            planner,
+            part_of(planner, choice, [other for other in work if other is not step]),
+            {requirement.clause.id for requirement in step.needed},
+        )
         for step in later
     ]
     large = [end for step, end in zip(later, ends, strict=True) if step.field in LARGE]
@@ -50,7 +54,7 @@ def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers
     if first is None and later:
         last = answers.answer(planner, part_of(planner, choice, today))
         first = (last.until, last.ends or "") if last.until else None
-    if first is not None and large and any(one.field in LARGE for one in today) and first[0] <= day_from(answers.as_of, SOON_DAYS):
+    if first is not None and large and any(step.field in LARGE for step in today) and first[0] <= day_from(answers.as_of, SOON_DAYS):
         first = None
     days: dict[tuple[str, str] | None, list[Step]] = {None: list(today)}
     for step, end in zip(later, ends, strict=True):
@@ -60,32 +64,34 @@ def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers
         for end, steps in days.items()
         if steps
     ]
-    return sorted(found, key=lambda one: (one.by is not None, one.by or NO_DAY))
+    return sorted(found, key=lambda phase: (phase.by is not None, phase.by or NO_DAY))
 
 
 def _put_off(step: Step, bought: Iterable[Offer]) -> tuple[str, str] | None:
     """Return the end of the extended support bought for the release that a step replaces."""
-    lifting = (one for one in bought if any(asked.clause.id in one.lifts for asked in step.needed))
-    return next(((one.until, f"extended support for {one.product} ends") for one in lifting if one.until), None)
+    lifting = (offer for offer in bought if any(asked.clause.id in offer.lifts for asked in step.needed))
+    return next(((offer.until, f"extended support for {offer.product} ends") for offer in lifting if offer.until), None)
 
 
 def is_for_the_new(step: Step, steps: Iterable[Step], *, planner: Planner) -> bool:
     """Whether a step is part of setting up its phase's new system, rather than a change to the old one."""
-    if step.field == SYSTEM or all(one.field != SYSTEM for one in steps):
+    if step.field == SYSTEM or all(step.field != SYSTEM for step in steps):
         return False
     if step.field in (*LARGE, ROLE, VALIDATION):
         return True
-    return step.field.startswith("cluster.") and _in_the_way_today(planner, {}).isdisjoint(one.number for one in step.needed)
+    return step.field.startswith("cluster.") and _in_the_way_today(planner, {}).isdisjoint(
+        requirement.number for requirement in step.needed
+    )
 
 
 def _in_order(planner: Planner, steps: Sequence[Step]) -> list[Step]:
     """Order steps with small ones first, except where the cost model's `after` says otherwise."""
     ranks = {SYSTEM: 1, SERVICE: 3, VALIDATION: 4, RELEASE: 5}
-    left = sorted(steps, key=lambda one: (ranks.get(one.field, 2 * is_for_the_new(one, steps, planner=planner)), one.cost))
+    left = sorted(steps, key=lambda step: (ranks.get(step.field, 2 * is_for_the_new(step, steps, planner=planner)), step.cost))
     found, moves = list[Step](), planner.space.model.moves
     while left:
-        fields = {one.field for one in left}
-        ready = (one for one in left if one.field not in moves or fields.isdisjoint(set(moves[one.field].after) - {one.field}))
+        fields = {step.field for step in left}
+        ready = (step for step in left if step.field not in moves or fields.isdisjoint(set(moves[step.field].after) - {step.field}))
         found.append(next(ready, left[0]))
         left.remove(found[-1])
     return found
@@ -94,12 +100,12 @@ def _in_order(planner: Planner, steps: Sequence[Step]) -> list[Step]:
 def _due_now(planner: Planner, choice: Choice, work: Sequence[Step]) -> list[Step]:
     """Return the steps needed today: as few and as cheap as possible."""
     # Steps that depend on each other can only be postponed together.
-    move = [one for one in work if one.field in LARGE]
+    move = [step for step in work if step.field in LARGE]
     failing = _in_the_way_today(planner, {})
-    asked_by_it = [one for one in work if one in move or failing.isdisjoint(each.number for each in one.needed)]
+    asked_by_it = [step for step in work if step in move or failing.isdisjoint(requirement.number for requirement in step.needed)]
     kept = list(work)
-    for waiting in (work, asked_by_it, move, *([one] for one in sorted(work, key=lambda one: -one.cost))):
-        fewer = [one for one in kept if one not in waiting]
+    for waiting in (work, asked_by_it, move, *([step] for step in sorted(work, key=lambda step: -step.cost))):
+        fewer = [step for step in kept if step not in waiting]
         if not _in_the_way_today(planner, part_of(planner, choice, fewer)):
             kept = fewer
     return kept

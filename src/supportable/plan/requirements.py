@@ -100,7 +100,7 @@ class Requirements:
     """
 
     def __init__(self, packs: Sequence[Compiled], level: Level, named: Sequence[str] = (), rules: tuple[Rule, ...] = ()) -> None:
-        self.packs = [one for one in packs if not named or one.pack.issuer in (*named, YOU)]
+        self.packs = [pack for pack in packs if not named or pack.pack.issuer in (*named, YOU)]
         self.level = level
         self.named = tuple(named)
         self.requirements: list[Requirement] = []
@@ -112,15 +112,20 @@ class Requirements:
             self.by_pack.append(tuple(self._add(index)))
         # Collected before the model's rules are added, so that it has only the values that documents name.
         self._names: dict[str, frozenset[Value | _Absent]] = {field: _named(atoms) for field, atoms in self._atoms.items()}
-        wishes = (condition for one in self.requirements if one.pack.issuer == YOU for condition in conditions_read(one.clause, ()))
+        wishes = (
+            condition
+            for requirement in self.requirements
+            if requirement.pack.issuer == YOU
+            for condition in conditions_read(requirement.clause, ())
+        )
         self.wanted = {wish.field: wish.values for wish in wishes if isinstance(wish, Is)}
         self.rules = _compiled_rules(rules)
         of_rules = _index_of(self.rules.pack, level)
         self.by_rule = tuple(self._add(of_rules))
         self.of_rules = frozenset(number for _, number in self.by_rule)
-        issuers = dict.fromkeys(one.pack.issuer for one in self.packs)
-        self.issuers = tuple(one for one in issuers if one != YOU)
-        self.speaking: dict[str, list[tuple[Condition, Pack]]] = {one: [] for one in issuers}
+        issuers = dict.fromkeys(pack.pack.issuer for pack in self.packs)
+        self.issuers = tuple(issuer for issuer in issuers if issuer != YOU)
+        self.speaking: dict[str, list[tuple[Condition, Pack]]] = {issuer: [] for issuer in issuers}
         for index in indexes:
             self._add_speaking(index)
         self.asked = (*self.packs, self.rules)
@@ -134,7 +139,7 @@ class Requirements:
         self._values: dict[str, tuple[Value | _Absent, ...]] = {}
         self._truths: dict[int, dict[Value | _Absent, Truth]] = {}
         self._options: tuple[Model | None, dict[object, tuple[Option, ...]]] = (None, {})
-        self.offers = [[place for place, clause in enumerate(one.pack.clauses) if clause.offer is not None] for one in self.packs]
+        self.offers = [[place for place, clause in enumerate(pack.pack.clauses) if clause.offer is not None] for pack in self.packs]
         """For each pack, the positions of its clauses with an offer."""
         self.usual: dict[object, tuple[Value | _Absent, ...]] = {}
         """A cache of the usual values for some defaults, shared by all deployments."""
@@ -183,9 +188,9 @@ class Requirements:
         """Return the values to try for a field: those that clauses name and those in between, in catalogue order."""
         if field not in self._values:
             found = candidate_values(field, list(self._atoms.get(field, {})))
-            named = [one.bound for one in self._atoms.get(field, {}) if isinstance(one, Order)]
+            named = [atom.bound for atom in self._atoms.get(field, {}) if isinstance(atom, Order)]
             # A value that a document names means more to the reader than a generated one.
-            self._values[field] = tuple(sorted(dict.fromkeys(found), key=lambda one: 0 if one in named else 1))
+            self._values[field] = tuple(sorted(dict.fromkeys(found), key=lambda value: 0 if value in named else 1))
         return self._values[field]
 
     def made_up(self, field: str, value: Value | _Absent) -> bool:
@@ -228,11 +233,11 @@ KNOWN_MAX = 100_000
 def _named(atoms: Iterable[Atom]) -> frozenset[Value | _Absent]:
     """Return the values that conditions name. An exclusive upper bound on a version need not be a real version."""
     found: set[Value | _Absent] = set()
-    for one in atoms:
-        if isinstance(one, Is):
-            found.update(one.values)
-        elif isinstance(one, Order) and not (one.operator == "below" and FIELDS[one.field].kind == "version"):
-            found.add(one.bound)
+    for atom in atoms:
+        if isinstance(atom, Is):
+            found.update(atom.values)
+        elif isinstance(atom, Order) and not (atom.operator == "below" and FIELDS[atom.field].kind == "version"):
+            found.add(atom.bound)
     return frozenset(found)
 
 

@@ -89,8 +89,8 @@ def said_of(planned: Planned) -> SaidPlan:
         order=order,
         on_the_way=on_the_way,
         walls=tuple(_walls(planned)),
-        offers=tuple(_offer(one, advice.before) for one in advice.offers),
-        ask=tuple(printable(one) for one in last.not_covered),
+        offers=tuple(_offer(offer, advice.before) for offer in advice.offers),
+        ask=tuple(printable(text) for text in last.not_covered),
         questions=_questions(planned, advice),
         ordinary=_ordinary(last),
         minding=tuple(_minding(planned, advice)),
@@ -109,13 +109,13 @@ def _questions(planned: Planned, advice: Advice) -> tuple[Asked, ...]:
 
 def _answer(planned: Planned, advice: Advice) -> str:
     plan, level = planned.plan, "full support" if planned.plan.level is Level.FULL else "limited support"
-    whom = f" by {joined([issuer_name(one) for one in plan.issuers])}" if plan.issuers else ""
+    whom = f" by {joined([issuer_name(issuer) for issuer in plan.issuers])}" if plan.issuers else ""
     if plan.first:
         return "The plan depends on the questions below. Answer them and plan again."
     if plan.met:
         open_now = advice.before.status in (OPEN, NOT_COVERED)
         changed = "No known change is needed" if open_now else "No change is needed"
-        if any(one.bought for one in advice.offers):
+        if any(offer.bought for offer in advice.offers):
             return f"{changed} until {day_in_words(planned.until)}, if extended support meets your needs."
         return f"{changed}{_until(advice.last)}."
     if not plan.ways:
@@ -165,23 +165,23 @@ def _walls(planned: Planned) -> Iterator[tuple[str, str]]:
     plan, advice = planned.plan, planned.advice
     if plan.ways or plan.first or advice is None:
         return
-    findings = {one.clause: one for one in advice.before.findings}
-    failing = [one for one in plan.core if one.requirement.clause.id in findings]
+    findings = {finding.clause: finding for finding in advice.before.findings}
+    failing = [blocker for blocker in plan.core if blocker.requirement.clause.id in findings]
     if findings and not failing:
         # The blocking clauses duplicate findings that the answer attributes to other clauses.
-        yield from ((printable(f"{one.text} {one.fix or ''}".strip()), "") for one in findings.values())
+        yield from ((printable(f"{finding.text} {finding.fix or ''}".strip()), "") for finding in findings.values())
         return
     # Current failures are the most informative; the other clauses only exclude workarounds.
     for blocked in failing or plan.core:
         clause = blocked.requirement.clause
         finding = findings.get(clause.id)
         text = f"{finding.text} {finding.fix or ''}".strip() if finding is not None else clause.says
-        wanted = {value for one in walk(clause.requires or clause.applies) if isinstance(one, Is) for value in one.values}
+        wanted = {value for part in walk(clause.requires or clause.applies) if isinstance(part, Is) for value in part.values}
         required = fields_required(clause, blocked.requirement.pack)
-        held = (_held(one, wanted) for one in blocked.obstacles if one.field in required or one.why in (KEPT, ALLOWED))
+        held = (_held(obstacle, wanted) for obstacle in blocked.obstacles if obstacle.field in required or obstacle.why in (KEPT, ALLOWED))
         yield printable(text), " ".join(dict.fromkeys(filter(None, held)))
-    told = {findings[one.requirement.clause.id].text for one in failing}
-    for text, fix in {one.text: one.fix for one in findings.values() if one.text not in told}.items():
+    told = {findings[blocker.requirement.clause.id].text for blocker in failing}
+    for text, fix in {finding.text: finding.fix for finding in findings.values() if finding.text not in told}.items():
         yield printable(f"Also to fix: {text} {fix or ''}".strip()), ""
 
 
@@ -190,7 +190,7 @@ def _held(obstacle: Obstacle, wanted: Collection[object]) -> str:
     if obstacle.why in (KEPT, ALLOWED):
         return f"You specified `{'--keep' if obstacle.why == KEPT else '--allow'}` for `{obstacle.field}`."
     if obstacle.later and not set(obstacle.could_be).intersection(wanted):
-        value, day = next((one for one in obstacle.later if one[0] in wanted), obstacle.later[0])
+        value, day = next((release for release in obstacle.later if release[0] in wanted), obstacle.later[0])
         return f"{name_of(obstacle.field, value)} is not released until {day_in_words(day)}."
     return ""
 
@@ -212,14 +212,14 @@ def offer_words(offer: Offer) -> str:
 
 def _ordinary(answer: Answer) -> tuple[str, ...]:
     """Return the assumptions that are not also asked as questions."""
-    return tuple(dict.fromkeys(printable(one.text) for one in answer.assumed if not one.ask))
+    return tuple(dict.fromkeys(printable(assumption.text) for assumption in answer.assumed if not assumption.ask))
 
 
 def _minding(planned: Planned, advice: Advice) -> Iterator[str]:
     """Yield the customer's duties that work on a running cluster triggers. Permanent duties appear only in the details."""
-    steps = [one for phase in advice.phases for one in phase.steps if not one.beside]
+    steps = [step for phase in advice.phases for step in phase.steps if not step.beside]
     moves, work = planned.model.moves, planned.model.work
-    if any(one.step.items and one.step.field in moves and work[moves[one.step.field].work].takes_node_out for one in steps):
+    if any(step.step.items and step.step.field in moves and work[moves[step.step.field].work].takes_node_out for step in steps):
         # Several documents of one vendor repeat the same duty.
-        duties = {one.clause.id.rpartition(".")[2]: one.clause.says for one in planned.plan.minding if one.clause.when}
+        duties = {duty.clause.id.rpartition(".")[2]: duty.clause.says for duty in planned.plan.minding if duty.clause.when}
         yield from map(printable, duties.values())

@@ -180,14 +180,14 @@ class Schedule:
         }
         settings = tuple(entry for entry in new_system_settings() if step.field == SYSTEM and fits(entry.after, after))
         self._settings = {**self._settings, **{(entry.field, node): entry.value for entry in settings for node in step.items}}
-        price, each = _price(step, how, model=self.model, beside=beside, takes_over=step.field == (RELEASE if both else SYSTEM))
+        price, per_node = _price(step, how, model=self.model, beside=beside, takes_over=step.field == (RELEASE if both else SYSTEM))
         releases = releases_for(step.field, before)
         return Done(
             step=step,
             along=along,
             after=None,
             price=price,
-            each=each,
+            each=per_node,
             procedure=how,
             beside=beside,
             settings=settings,
@@ -258,12 +258,12 @@ def _one_system(steps: Sequence[Step]) -> list[Step]:
 
 def _price(step: Step, how: Procedure | None, *, model: Model, beside: bool, takes_over: bool) -> tuple[Price, bool]:
     """Return a step's price and whether it is per node. The step that `takes_over` is the cutover to a new cluster."""
-    price, each = step.price.each(max(1, len(step.items))), len(step.items) > 1
+    price, per_node = step.price.each(max(1, len(step.items))), len(step.items) > 1
     if how is not None and how.work in model.work:
         own = model.work[how.work].price
-        return own._replace(effort=own.effort * how.times), each or not (step.items or how.beside)
+        return own._replace(effort=own.effort * how.times), per_node or not (step.items or how.beside)
     if beside and not takes_over:
-        return price._replace(downtime=0, risk=0), each
+        return price._replace(downtime=0, risk=0), per_node
     if beside and step.field == SYSTEM:
         return model.work["migration"].price.plus(Price(effort=step.price.effort)), False
-    return price, each
+    return price, per_node

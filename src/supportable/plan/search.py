@@ -82,7 +82,7 @@ class Planner:
         base = space.deployment
         self._values = base.values
         self._items = {
-            name: (tuple((one.name, one.values) for one in found.items), found.complete) for name, found in space.listings.items()
+            name: (tuple((item.name, item.values) for item in found.items), found.complete) for name, found in space.listings.items()
         }
         self._plain: Listings = {name: (tuple(values for _, values in items), complete) for name, (items, complete) in self._items.items()}
         self._shared: dict[int, dict[FactRef, None]] = {}
@@ -150,7 +150,7 @@ class Planner:
         anew, total = self.anew(choice), 0
         for slot, value in choice.items():
             options = self.space.options(slot, self._is_reset(slot, anew))
-            total += next((one.cost for one in options if one.value == value), 0)
+            total += next((option.cost for option in options if option.value == value), 0)
         return total
 
     def anew(self, choice: Choice) -> tuple[FactRef, ...]:
@@ -187,7 +187,7 @@ class Planner:
         if found is None:
             move = self.space.model.moves.get(slot[0])
             slots = self.space.slots_of(move.resets) if move is not None else ()
-            found = self._reset_by[slot] = tuple(one for one in slots if slot in self.space.resetters(one))
+            found = self._reset_by[slot] = tuple(other for other in slots if slot in self.space.resetters(other))
         return found
 
     def _left(self, held: Mapping[FactRef, Current], anew: Iterable[FactRef]) -> list[int]:
@@ -200,9 +200,9 @@ class Planner:
         runs = []
         readers = self.space.ground.readers
         parts: dict[int, list[tuple[FactRef, Current]]] = {}
-        for one in new.items():
-            for number in readers.get(one[0][0], ()):
-                parts.setdefault(number, []).append(one)
+        for entry in new.items():
+            for number in readers.get(entry[0][0], ()):
+                parts.setdefault(number, []).append(entry)
         for number, compiled in enumerate(self.space.ground.asked):
             key = (id(compiled), frozenset(parts.get(number, ())))
             found = self._runs.get(key)
@@ -221,7 +221,7 @@ class Planner:
         touched = {FIELDS[field].listing for (field, owner) in new if owner is not None}
         for name, (items, complete) in self._items.items():
             if name in touched or (name, None) in new:
-                done = tuple(_with(one, owned[owner]) if owner in owned else one for owner, one in items)
+                done = tuple(_with(item_values, owned[owner]) if owner in owned else item_values for owner, item_values in items)
                 listings[name] = (done, complete or (name, None) in new)
         return values, listings
 
@@ -230,20 +230,22 @@ class Planner:
         found = self._left(node.held, node.anew)
         if only is not None:
             found = [number for number in found if number in only or number == NOBODY_SPEAKS]
-        state = State(node.held, node.settled, frozenset(one for by in node.anew for one in self._resets(by)))
+        state = State(node.held, node.settled, frozenset(reset for by in node.anew for reset in self._resets(by)))
         repairs, again = self._as_before(found, node, state.used)
         for number in again:
             repair = repairs[number] = self._repair(number, state)
             if repair.cost == NEVER:
                 return None
             self._use(repair, state.used)
-        dearest = max((one for one in repairs.values() if one.slot is not None), key=lambda one: one.cost, default=None)
+        dearest = max(
+            (repair for repair in repairs.values() if repair.slot is not None), key=lambda candidate: candidate.cost, default=None
+        )
         if found and dearest is None:
             slot = self._any_slot(found, node)
             if slot is None:
                 return None
             dearest = Repair(0, slot)
-        return _Seen(repairs, sum(one.cost for one in repairs.values()), dearest or DONE)
+        return _Seen(repairs, sum(repair.cost for repair in repairs.values()), dearest or DONE)
 
     def _as_before(self, found: Sequence[int], node: _Node, used: dict[FactRef, int]) -> tuple[dict[int, Repair], list[int]]:
         """Return the parent's bounds that the last decision does not affect, and the requirements to re-evaluate."""
@@ -296,17 +298,19 @@ class Planner:
         assert wanted is not None
         slot = wanted
         while not self._is_reset(slot, node.anew):
-            by = next((one for one in self.space.resetters(slot) if one not in node.settled), None)
+            by = next((resetter for resetter in self.space.resetters(slot) if resetter not in node.settled), None)
             if by is None:
                 break
             slot = by
         settled = node.settled | {slot}
         kept = _Node(held=node.held, settled=settled, anew=node.anew, cost=node.cost, last=slot, before=seen)
         anew = (*node.anew, slot) if self._moves(slot) and not self._is_reset(slot, node.anew) else node.anew
-        options = sorted(self.space.options(slot, self._is_reset(slot, node.anew)), key=lambda one: (one.value == first, -one.cost))
+        options = sorted(
+            self.space.options(slot, self._is_reset(slot, node.anew)), key=lambda option: (option.value == first, -option.cost)
+        )
         made = [
-            _Node(held={**node.held, slot: one.value}, settled=settled, anew=anew, cost=node.cost + one.cost, last=slot, before=seen)
-            for one in options
+            _Node(held={**node.held, slot: option.value}, settled=settled, anew=anew, cost=node.cost + option.cost, last=slot, before=seen)
+            for option in options
         ]
         return [*made, kept] if slot != wanted else [kept, *made]
 
@@ -390,20 +394,20 @@ def _fewest(planner: Planner, cost: int, left: frozenset[int], nodes_max: int) -
 
 def _smallest_hitting(sets: Sequence[frozenset[int]]) -> frozenset[int]:
     """Return a smallest set that shares a member with each of these."""
-    best: frozenset[int] = frozenset(next(iter(sorted(one))) for one in sets)
+    best: frozenset[int] = frozenset(next(iter(sorted(members))) for members in sets)
 
     def extend(chosen: frozenset[int]) -> None:
         nonlocal best
         if len(chosen) >= len(best):
             return
-        missed = [one for one in sets if one.isdisjoint(chosen)]
+        missed = [members for members in sets if members.isdisjoint(chosen)]
         if not missed:
             best = chosen
             return
         apart, lower = set[int](), 0
-        for one in sorted(missed, key=len):
-            if apart.isdisjoint(one):
-                apart |= one
+        for members in sorted(missed, key=len):
+            if apart.isdisjoint(members):
+                apart |= members
                 lower += 1
         if len(chosen) + lower < len(best):
             for number in sorted(sorted(missed, key=len)[0]):
@@ -430,7 +434,7 @@ def others(planner: Planner, first: Found, limit: int, nodes_max: int = NODES_MA
     if planner.fall_back is not None:
         return planner.fall_back.others(planner, first, limit)
     plans = {work_of(planner, first.choice): first.choice}
-    waiting: list[frozenset[tuple[FactRef, Value | _Absent]]] = [frozenset((one,)) for one in sorted(next(iter(plans)), key=str)]
+    waiting: list[frozenset[tuple[FactRef, Value | _Absent]]] = [frozenset((task,)) for task in sorted(next(iter(plans)), key=str)]
     tried = set(waiting)
     budget = nodes_max
     while waiting:
@@ -444,7 +448,7 @@ def others(planner: Planner, first: Found, limit: int, nodes_max: int = NODES_MA
             continue
         work = work_of(planner, found.choice)
         plans.setdefault(work, found.choice)
-        longer = [without | {one} for one in sorted(work, key=str)]
-        waiting += [one for one in longer if one not in tried]
+        longer = [without | {task} for task in sorted(work, key=str)]
+        waiting += [exclusion for exclusion in longer if exclusion not in tried]
         tried.update(longer)
     return tuple(plans.values())[1:], True

@@ -87,7 +87,7 @@ class SearchSpace:
             return True if self.listings[field].complete else None
         if owner is None:
             return self.deployment.values.get(field)
-        return next((one.values.get(field) for one in self.listings[FIELDS[field].listing or ""].items if one.name == owner), None)
+        return next((item.values.get(field) for item in self.listings[FIELDS[field].listing or ""].items if item.name == owner), None)
 
     def move(self, field: str) -> Move | None:
         """Return how a field can be changed, `None` where it is given or kept."""
@@ -126,7 +126,7 @@ class SearchSpace:
         found = self._states.get(slot)
         if found is None:
             again = self.again(slot)
-            values = [self.held_now(slot), *(one.value for one in self.options(slot)), *(one.value for one in again)]
+            values = [self.held_now(slot), *(option.value for option in self.options(slot)), *(option.value for option in again)]
             found = self._states[slot] = tuple(dict.fromkeys([*values, None] if self.resetters(slot) else values))
         return found
 
@@ -164,7 +164,7 @@ class SearchSpace:
                 found.append(Option(value, self.model.cost(self.price(slot, now, value))))
         if not reset and slot in self.excluded:
             out = [self.ground.apart(field, value) for value in self.excluded[slot] if value is not LOOKED]
-            found = [one for one in found if LOOKED not in self.excluded[slot] and self.ground.apart(field, one.value) not in out]
+            found = [option for option in found if LOOKED not in self.excluded[slot] and self.ground.apart(field, option.value) not in out]
         best: dict[object, Option] = {}
         first = move.to if move is not None and move.to is not None else ()
 
@@ -172,10 +172,10 @@ class SearchSpace:
             place = first.index(option.value) if option.value in first else len(first)
             return option.cost, self._far(field, now, option.value, reset), place
 
-        for one in sorted(found, key=nearest):
-            best.setdefault(self.ground.apart(field, one.value), one)
+        for option in sorted(found, key=nearest):
+            best.setdefault(self.ground.apart(field, option.value), option)
         own = None if now is None or reset else self.ground.apart(field, now)
-        return tuple(one for apart, one in best.items() if apart != own or field in self.ground.compared)
+        return tuple(option for apart, option in best.items() if apart != own or field in self.ground.compared)
 
     @staticmethod
     def _far(field: str, now: Current, value: Value | _Absent, reset: bool) -> int:
@@ -216,7 +216,7 @@ class SearchSpace:
         if found is None:
             counts = field in self.ground.compared or FIELDS[field].kind in ("version", "text")
             items = self.listings[FIELDS[field].listing or "nodes"].items if counts else ()
-            facts = (one.fact(field) for one in items)
+            facts = (item.fact(field) for item in items)
             found = self._held_by[field] = tuple(dict.fromkeys(fact.value for fact in facts if isinstance(fact, Known)))
         return found
 
@@ -230,7 +230,7 @@ class SearchSpace:
         if listing is None or field not in self.model.first:
             return frozenset()
         items = self.listings[listing].items
-        found = {family(field, fact.value) for fact in (one.fact(field) for one in items) if isinstance(fact, Known)}
+        found = {family(field, fact.value) for fact in (item.fact(field) for item in items) if isinstance(fact, Known)}
         return frozenset() if None in found else frozenset(found)
 
     def what_runs(self) -> tuple[FactRef, ...]:
@@ -270,8 +270,8 @@ class SearchSpace:
             elif listing == FIELDS[field].listing:
                 by = [owner]
             else:
-                by = [one.name for one in self.listings[listing].items]
-            yield from (one for one in ((move.field, name) for name in by) if self.sets_anew(one) and self.options(one))
+                by = [item.name for item in self.listings[listing].items]
+            yield from (source for source in ((move.field, name) for name in by) if self.sets_anew(source) and self.options(source))
 
     def sets_anew(self, slot: FactRef) -> bool:
         """Whether choosing a value is real work, which may reset other slots, rather than a check or an assumption."""
@@ -286,7 +286,7 @@ class SearchSpace:
         found: list[FactRef] = []
         for field in fields:
             listing = None if field in LISTINGS else FIELDS[field].listing
-            found += [(field, None)] if listing is None else [(field, one.name) for one in self.listings[listing].items]
+            found += [(field, None)] if listing is None else [(field, item.name) for item in self.listings[listing].items]
         return tuple(found)
 
     def deployment_with(self, chosen: Mapping[FactRef, Value | _Absent], reset: Iterable[FactRef] = ()) -> Deployment:
@@ -321,7 +321,7 @@ class SearchSpace:
         found += [number for place, number in self.ground.by_rule if codes[place] == FALSE and number not in self.broken]
         found += [number for issuer, numbers in harmless.items() if not speaking[issuer] for number in numbers]
         named, issuers = self.ground.named, self.ground.issuers
-        if not (all(speaking[one] for one in named) if named else any(speaking[one] for one in issuers)):
+        if not (all(speaking[issuer] for issuer in named) if named else any(speaking[issuer] for issuer in issuers)):
             found.append(NOBODY_SPEAKS)
         return found
 

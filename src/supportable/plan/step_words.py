@@ -76,7 +76,7 @@ class StepWords:
             label=label or str(number),
             title=self.title(done, phase),
             how=" ".join(filter(None, (*self._how(done, label or str(number)), lacking))),
-            takes=takes(done.price, each="host" if done.hosts else "node" if done.each and not self._machine else ""),
+            takes=takes(done.price, per="host" if done.hosts else "node" if done.each and not self._machine else ""),
             after="" if done.after is None else self.after(done.after),
             source=printable("; ".join(dict.fromkeys(sources))),
             documented=not lacking,

@@ -135,7 +135,7 @@ def plan_of(
         return plan._replace(proven=False, all_told=False, first=tuple(_first(planner, space.slots_of(first))))
     if not in_the_way:
         return plan._replace(met=True)
-    if not named and not any(one.applies for one in now):
+    if not named and not any(verdict.applies for verdict in now):
         # The user did not ask for changes that merely make some policy apply.
         return plan
     unknown = tuple(_first(planner, planner.first()))
@@ -146,12 +146,12 @@ def plan_of(
     all_told = False
     if found.choice is not None and found.proven and reasons:
         more, all_told = others(planner, found, OTHERS_MAX, NODES_MAX // 3)
-    choices = [tidied(planner, one) for one in (found.choice, *more)] if found.choice is not None else []
+    choices = [tidied(planner, choice) for choice in (found.choice, *more)] if found.choice is not None else []
     ways = tuple(way_of(planner, choice, packs, named) for choice in choices)
     explained = found.proven and (reasons or found.choice is None)
     core, smallest = core_of(planner, found.cost, NODES_MAX // 3) if explained else ((), False)
     blocked = tuple(_blocked(planner, number) for number in core if number != NOBODY_SPEAKS)
-    minding = tuple(_minding((*now, *ways[0].verdicts))) if ways and any(one.kind == "change" for one in ways[0].steps) else ()
+    minding = tuple(_minding((*now, *ways[0].verdicts))) if ways and any(step.kind == "change" for step in ways[0].steps) else ()
     return plan._replace(
         ways=ways,
         proven=found.proven,
@@ -176,7 +176,7 @@ def _minding(verdicts: Iterable[Verdict]) -> Iterable[Requirement]:
 
 
 def _judged(deployment: Deployment, packs: Sequence[Compiled], named: Sequence[str]) -> tuple[Verdict, ...]:
-    return tuple(one for one in judge(deployment, packs) if not named or one.issuer in named)
+    return tuple(verdict for verdict in judge(deployment, packs) if not named or verdict.issuer in named)
 
 
 def way_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: Sequence[str]) -> Way:
@@ -184,11 +184,11 @@ def way_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: S
     space = planner.space
     steps = tuple(_steps(planner, choice))
     price = Price()
-    for one in steps:
-        price = price.plus(one.price)
+    for step in steps:
+        price = price.plus(step.price)
     after = space.deployment_with(choice, planner.unset_by(choice))
     return Way(
-        steps=steps, price=price, cost=sum(one.cost for one in steps), choice=choice, after=after, verdicts=_judged(after, packs, named)
+        steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=_judged(after, packs, named)
     )
 
 
@@ -202,7 +202,7 @@ def _first(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
     for field, slots in alike.items():
         items = _owners(slots)
         old = tuple((owner, _fact(planner, (field, owner))) for _, owner in slots)
-        asked = tuple(one for one in in_the_way if field in one.fields)
+        asked = tuple(requirement for requirement in in_the_way if field in requirement.fields)
         price = space.model.look.times(len(slots))
         yield Step(
             kind="first",
@@ -227,7 +227,7 @@ def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     alike: dict[tuple[int, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     order = {field: number for number, field in enumerate((*LISTINGS, *in_order({field for field, _ in choice})))}
     # Assumed values need no step: they already hold, or come with the work.
-    for slot in sorted((one for one in choice if one not in planner.space.latitude.usual), key=lambda one: order[one[0]]):
+    for slot in sorted((key for key in choice if key not in planner.space.latitude.usual), key=lambda key: order[key[0]]):
         kind = _kind(planner, choice, slot)
         values = _leading_on(planner, choice, slot) if kind == "look" else (choice[slot],)
         alike.setdefault((_ORDER.index(kind), slot[0], values, planner.space.held_now(slot)), []).append(slot)
@@ -293,14 +293,14 @@ def _fact(planner: Planner, slot: FactRef) -> Fact:
     deployment = planner.space.deployment
     if owner is None:
         return deployment.fact(field)
-    return next(one.fact(field) for one in deployment.listing(FIELDS[field].listing or "").items if one.name == owner)
+    return next(item.fact(field) for item in deployment.listing(FIELDS[field].listing or "").items if item.name == owner)
 
 
 def _blocked(planner: Planner, number: int) -> Blocked:
     requirement = planner.space.ground.requirements[number]
     alike: dict[tuple[str, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     for slot in planner.space.slots_of(field for field in requirement.fields if field not in LISTINGS):
-        options = tuple(one.value for one in planner.space.options(slot))
+        options = tuple(option.value for option in planner.space.options(slot))
         alike.setdefault((slot[0], _why_fixed(planner, slot), options, planner.space.held_now(slot)), []).append(slot)
     obstacles = tuple(
         Obstacle(
@@ -319,8 +319,8 @@ def _blocked(planner: Planner, number: int) -> Blocked:
 def _later(planner: Planner, slot: FactRef) -> tuple[tuple[Value, str], ...]:
     """Return the values of the same family that are released after the date of the plan, earliest first."""
     (field, _), now, model = slot, planner.space.held_now(slot), planner.space.model
-    alike = (one for one in model.not_yet.get(field, ()) if now is not None and family(field, one) == family(field, now))
-    return tuple(sorted(((one, model.released[field][one]) for one in alike), key=lambda pair: (pair[1], str(pair[0]))))
+    alike = (value for value in model.not_yet.get(field, ()) if now is not None and family(field, value) == family(field, now))
+    return tuple(sorted(((value, model.released[field][value]) for value in alike), key=lambda pair: (pair[1], str(pair[0]))))
 
 
 def _owners(slots: Iterable[FactRef]) -> tuple[str, ...]:

@@ -70,9 +70,9 @@ def footing_of(
     """
     ground = ground_of(judgement)._replace(memory=memory)
     known = judgement.deployment
-    around = [known.values, *(one.values for one in known.listing("nodes").items)]
+    around = [known.values, *(item.values for item in known.listing("nodes").items)]
     identity = () if are_hosts(known) else IDENTITY
-    first = tuple(one.field for one in identity if not any(one.field in values for values in around))
+    first = tuple(entry.field for entry in identity if not any(entry.field in values for values in around))
     doubted = frozenset(_doubted(known, model, certain)).difference(wanted)
     settled = settle(ground, mending=True)
     whole = _spread(known, settled, doubted.union(wanted))
@@ -95,7 +95,7 @@ def _doubted(known: Deployment, model: Model, certain: bool) -> Iterator[str]:
 
     For example, a cluster with fencing disabled may have no fencing device.
     """
-    around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
+    around = [{**known.values, **item.values} for item in known.listing("nodes").items] or [known.values]
     for entry in defaults():
         if not entry.question or any(usual is AS_REQUIRED for usual in entry.values.values()):
             continue
@@ -114,10 +114,10 @@ def _spread(known: Deployment, settled: Settled, wanted: Collection[str]) -> Dep
     """Expand the settled deployment to all named nodes, because the answer keeps only one node of each kind."""
     nodes = settled.deployment.listing("nodes")
     kinds = dict(zip(dict.fromkeys(map(_kind, known.listing("nodes").items)), nodes.items, strict=False))
-    items = [kinds[_kind(one)]._replace(name=one.name) for one in known.listing("nodes").items] or list(nodes.items)
+    items = [kinds[_kind(item)]._replace(name=item.name) for item in known.listing("nodes").items] or list(nodes.items)
     if isinstance(nodes.items, Crowd) and len(nodes.items) > len(items):
         items.append(items[0]._replace(name=ANOTHER))
-    items = [_without(one, wanted) for one in _with_one_system(items)]
+    items = [_without(node, wanted) for node in _with_one_system(items)]
     facts = {field: fact for field, fact in settled.deployment.facts.items() if field not in wanted or field in known.facts}
     listings = {**settled.deployment.listings, "nodes": nodes._replace(items=tuple(items))}
     return deployment_of(known.name, facts, listings, known.unattributed)
@@ -125,12 +125,14 @@ def _spread(known: Deployment, settled: Settled, wanted: Collection[str]) -> Dep
 
 def _with_one_system(items: list[Item]) -> list[Item]:
     """Give nodes with an unknown operating system that of the others, rather than whichever would make the plan cheapest."""
-    known = {one.values[SYSTEM] for one in items if SYSTEM in one.values}
+    known = {item.values[SYSTEM] for item in items if SYSTEM in item.values}
     release = known.pop() if len(known) == 1 else None
     if not isinstance(release, str):
         return items
     fact = Known(release, (SUPPOSED,))
-    return [one if SYSTEM in one.values else Item(one.name, {**one.facts, SYSTEM: fact}, {**one.values, SYSTEM: release}) for one in items]
+    return [
+        item if SYSTEM in item.values else Item(item.name, {**item.facts, SYSTEM: fact}, {**item.values, SYSTEM: release}) for item in items
+    ]
 
 
 def _kind(item: Item) -> object:
@@ -175,10 +177,10 @@ def _brought(footing: Footing, ground: Requirements) -> Iterator[tuple[FactRef, 
     """Yield the unknown slots that a plan sets to a usual value, with those values."""
     deployment = footing.deployment
     for entry in defaults() if footing.doubted else ():
-        for field in [one for one in entry.values if entry.question and one in footing.doubted]:
-            for one in deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,):
-                if field not in one.facts and ground.reads(field) and fits(entry.when, {**deployment.values, **one.values}):
-                    yield (field, one.name if isinstance(one, Item) else None), entry.usual(field)
+        for field in [name for name in entry.values if entry.question and name in footing.doubted]:
+            for owner in deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,):
+                if field not in owner.facts and ground.reads(field) and fits(entry.when, {**deployment.values, **owner.values}):
+                    yield (field, owner.name if isinstance(owner, Item) else None), entry.usual(field)
 
 
 RELEASES = ("workload.release", "nodes.os.release")

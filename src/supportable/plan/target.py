@@ -31,8 +31,8 @@ def wanted(values: Mapping[str, tuple[Value | _Absent, ...]]) -> Compiled:
 
 def _clause(field: str, values: tuple[Value | _Absent, ...]) -> Clause:
     listing = FIELDS[field].listing
-    one: Condition = Is(field, values)
-    asked = one if listing is None else Every(listing, one)
+    test: Condition = Is(field, values)
+    asked = test if listing is None else Every(listing, test)
     says = f"You requested: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
     return Clause(
         id=f"--want {field}",

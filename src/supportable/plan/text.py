@@ -72,14 +72,14 @@ def _step(step: SaidStep, width: int) -> Iterator[str]:
 def _order(said: SaidPlan, width: int) -> Iterator[str]:
     if said.on_the_way:
         yield "Rollout order"
-        for number, one in enumerate(said.order, 1):
-            yield from filled(f"{number}. {one}.", width, _TEXT - len(f"{number}. "), _TEXT)
+        for number, text in enumerate(said.order, 1):
+            yield from filled(f"{number}. {text}.", width, _TEXT - len(f"{number}. "), _TEXT)
         yield from filled(said.on_the_way, width, 2, 2)
 
 
 def _beside(said: SaidPlan, width: int) -> Iterator[str]:
-    for one in (*said.notes, *said.offers):
-        yield from filled(one, width, 0, 2)
+    for text in (*said.notes, *said.offers):
+        yield from filled(text, width, 0, 2)
 
 
 def _minding(said: SaidPlan, width: int) -> Iterator[str]:
@@ -96,15 +96,15 @@ def _before(said: SaidPlan, width: int) -> Iterator[str]:
         yield from _listed(said.ask, width)
     if said.questions:
         yield "Check before you start" if said.phases else "To find out"
-        for number, one in enumerate(said.questions):
-            yield from filled(printable(f"- {one.text}"), width, 2, 4)
-            if number < HOW_MAX and one.how and one.how.casefold() != ASK:
-                yield from filled(printable(one.how), width, 4, 4)
+        for number, question in enumerate(said.questions):
+            yield from filled(printable(f"- {question.text}"), width, 2, 4)
+            if number < HOW_MAX and question.how and question.how.casefold() != ASK:
+                yield from filled(printable(question.how), width, 4, 4)
 
 
 def _listed(texts: Iterable[str], width: int) -> Iterator[str]:
-    for one in texts:
-        yield from filled(f"- {one}", width, 2, 4)
+    for text in texts:
+        yield from filled(f"- {text}", width, 2, 4)
 
 
 def _notes(said: SaidPlan, width: int) -> Iterator[str]:

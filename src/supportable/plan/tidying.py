@@ -15,8 +15,8 @@ def tidied(planner: Planner, choice: Choice) -> Choice:
     """Return a choice with the same cost, without unneeded values, and with one value for all items where possible."""
     space, anew = planner.space, planner.anew(choice)
     free = [slot for slot in choice if any(by in anew for by in space.resetters(slot))]
-    for slot in (*(one for one in choice if one in space.latitude.usual), *free):
-        without = {one: value for one, value in choice.items() if one != slot}
+    for slot in (*(other for other in choice if other in space.latitude.usual), *free):
+        without = {other: value for other, value in choice.items() if other != slot}
         if not planner.in_the_way_of(without):
             choice = without
     for field in dict.fromkeys(slot[0] for slot in free):
@@ -36,10 +36,10 @@ def _alike(planner: Planner, choice: Choice) -> Choice:
         slots = [slot for slot in changed if slot[0] == field]
         now, values = space.held_now(slots[0]), sorted({choice[slot] for slot in slots}, key=str, reverse=True)
         if type(now) is int and field not in OF_A_RELEASE:
-            far = {one.value: abs(one.value - now) for one in space.options(slots[0]) if isinstance(one.value, int)}
+            far = {option.value: abs(option.value - now) for option in space.options(slots[0]) if isinstance(option.value, int)}
             values = [*sorted(far, key=far.__getitem__)]
         for value in values if len(values) > 1 else ():
-            possible = all(any(one.value == value for one in space.options(slot)) for slot in slots)
+            possible = all(any(option.value == value for option in space.options(slot)) for slot in slots)
             alike = _settled(planner, {**choice, **dict.fromkeys(slots, value)}) if possible else None
             if alike is not None and planner.cost(alike) == planner.cost(choice):
                 choice = alike
@@ -69,5 +69,7 @@ def _likely(planner: Planner, slots: Sequence[FactRef]) -> Iterable[Value | _Abs
         return ()
     space, numbered = planner.space, slots[0][0] in OF_A_RELEASE or FIELDS[slots[0][0]].kind == "version"
     now = [value for value in (space.held_now(slot) for slot in slots) if value is not None and not numbered]
-    options = [{one.value for one in space.options(slot, True)} for slot in slots]
-    return dict.fromkeys([*now, *(one.value for one in space.options(slots[0], True) if all(one.value in some for some in options))])
+    options = [{option.value for option in space.options(slot, True)} for slot in slots]
+    return dict.fromkeys(
+        [*now, *(option.value for option in space.options(slots[0], True) if all(option.value in some for some in options))]
+    )

@@ -128,18 +128,18 @@ def page_of(planned: Planned) -> Page:
         name=printable(plan.deployment.name),
         asked=f"target: {plan.level.word} support{whom} on {planned.as_of}, with policy data as of {planned.known}",
         standings=tuple(_standings(plan.now, first.verdicts if first is not None else plan.now)),
-        now=tuple(_standing(one) for one in plan.now if one.applies),
+        now=tuple(_standing(verdict) for verdict in plan.now if verdict.applies),
         answer=_answer(plan, planned.certain),
         changes=tuple(_title(step) for step in first.steps if step.kind == "change") if first is not None else (),
         first=tuple(_step(step, number) for number, step in enumerate(plan.first, 1)),
         ways=tuple(_way(way, first) for way in plan.ways),
         counts_on=_counts_on(first, looks),
-        minding=tuple(ground_of(one) for one in plan.minding),
+        minding=tuple(ground_of(duty) for duty in plan.minding),
         others=_others(plan),
         core_reason=_core_reason(plan),
-        core=tuple(_obstruction(one, not plan.ways) for one in plan.core),
+        core=tuple(_obstruction(blocker, not plan.ways) for blocker in plan.core),
         model=f"points are estimates from the cost model `{printable(model.name)}`, not from any vendor; use `--cost FILE` for your own",
-        unread=tuple((printable(one.file), printable(one.reason)) for one in planned.unread),
+        unread=tuple((printable(unread.file), printable(unread.reason)) for unread in planned.unread),
     )
 
 
@@ -160,9 +160,11 @@ def _standing(verdict: Verdict) -> str:
 
 
 def _standings(before: Sequence[Verdict], after: Sequence[Verdict]) -> Iterator[BeforeAndAfter]:
-    for one, then in zip(before, after, strict=True):
-        if one.applies or then.applies:
-            yield BeforeAndAfter(issuer=one.issuer, now=answer(one), after=answer(then), now_state=state(one), after_state=state(then))
+    for verdict, then in zip(before, after, strict=True):
+        if verdict.applies or then.applies:
+            yield BeforeAndAfter(
+                issuer=verdict.issuer, now=answer(verdict), after=answer(then), now_state=state(verdict), after_state=state(then)
+            )
 
 
 def worst_of(states: Iterable[str]) -> str:
@@ -179,11 +181,11 @@ def _answer(plan: Plan, certain: bool) -> str:
             return f"the cheapest plan costs {counted(cost, 'point')}"
         return f"this plan costs {counted(cost, 'point')}; a cheaper one may exist, but none costs less than {plan.at_least}"
     if plan.first:
-        runs = ", ".join(one.field for one in plan.first)
+        runs = ", ".join(step.field for step in plan.first)
         return f"the plan depends on the installed software, which is not known ({runs}): find that out and plan again"
     if not plan.proven:
         return "the search reached its limit without finding a plan, but one may exist; use `--keep` or `--allow` to narrow the search"
-    if not any(one.applies for one in plan.now) and not plan.core:
+    if not any(verdict.applies for verdict in plan.now) and not plan.core:
         return "no document applies to this deployment; use `--issuer` to plan changes that bring it under a vendor's policies"
     only = " without relying on unknown facts" if certain else ""
     return f"no plan reaches {plan.level.word} support{only}: the rules below cannot all be met"
@@ -217,7 +219,7 @@ def _these(core: Sequence[Blocked]) -> str:
 
 
 def _way(way: Way, first: Way | None) -> WayLines:
-    after = tuple(_standing(one) for one in way.verdicts if one.applies)
+    after = tuple(_standing(verdict) for verdict in way.verdicts if verdict.applies)
     differs = tuple(_title(step) for step in way.steps if first is not None and way is not first and not _has(first, step))
     return WayLines(
         cost=_price(way.price, way.cost),
@@ -229,8 +231,9 @@ def _way(way: Way, first: Way | None) -> WayLines:
 
 def _has(way: Way, step: Step) -> bool:
     return any(
-        (one.kind, one.field, one.items) == (step.kind, step.field, step.items) and (one.kind == "look" or one.values == step.values)
-        for one in way.steps
+        (other.kind, other.field, other.items) == (step.kind, step.field, step.items)
+        and (other.kind == "look" or other.values == step.values)
+        for other in way.steps
     )
 
 
@@ -245,7 +248,7 @@ def _step(step: Step, number: int) -> StepLines:
         get_it=collect(step.field) if step.kind in ("look", "first") else "",
         cost=_price(step.price, step.cost) if step.kind != "choose" else "included in the step above",
         otherwise=_otherwise(step) if look else "",
-        asked_by=tuple(ground_of(one) for one in step.needed) if step.kind != "first" else (),
+        asked_by=tuple(ground_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
         mended=look and step.otherwise is not None and step.field not in LISTINGS,
     )
 
@@ -286,7 +289,7 @@ def _must(step: Step) -> str:
 
 def _asked(step: Step) -> str:
     """Count the unmet clauses that read an identifying field, by issuer. Nearly all do, so their ids would not help."""
-    asking = Counter(one.pack.issuer for one in step.needed if one.pack.issuer)
+    asking = Counter(requirement.pack.issuer for requirement in step.needed if requirement.pack.issuer)
     return f"needed by {counted(asking.total(), 'unmet rule')}: " + ", ".join(f"{number} from {who}" for who, number in asking.items())
 
 
@@ -303,17 +306,18 @@ def _obstruction(blocked: Blocked, facts: bool) -> Obstruction:
     if not facts:
         return Obstruction(ground_of(blocked.requirement), ())
     return Obstruction(
-        ground_of(blocked.requirement), tuple(_obstacle(one) for one in blocked.obstacles if not isinstance(one.fact, Unknown) or one.why)
+        ground_of(blocked.requirement),
+        tuple(_obstacle(obstacle) for obstacle in blocked.obstacles if not isinstance(obstacle.fact, Unknown) or obstacle.why),
     )
 
 
-def _obstacle(one: Obstacle) -> str:
-    value = "unknown" if isinstance(one.fact, Unknown) else shown(one.fact)
-    head = f"{one.field}{of(one.items)} is {value}: "
-    later = ", ".join(f"{value_words(value)} (on {day})" for value, day in one.later[:_LATER_MAX])
-    more = " and others" if len(one.later) > _LATER_MAX else ""
+def _obstacle(obstacle: Obstacle) -> str:
+    value = "unknown" if isinstance(obstacle.fact, Unknown) else shown(obstacle.fact)
+    head = f"{obstacle.field}{of(obstacle.items)} is {value}: "
+    later = ", ".join(f"{value_words(value)} (on {day})" for value, day in obstacle.later[:_LATER_MAX])
+    more = " and others" if len(obstacle.later) > _LATER_MAX else ""
     told = f"; not yet released: {later}{more}" if later else ""
-    return head + (one.why or f"it can be changed to {either(one.could_be)}") + told
+    return head + (obstacle.why or f"it can be changed to {either(obstacle.could_be)}") + told
 
 
 MINDING = "During this work, the customer"
@@ -369,7 +373,7 @@ def inside(sentence: str) -> str:
 
 def named(items: Iterable[str]) -> list[str]:
     """Return the names of items, without placeholder nodes."""
-    return [printable(one) for one in items if one not in STAND_INS and not re.fullmatch(r"\(\d+\)", one)]
+    return [printable(item) for item in items if item not in STAND_INS and not re.fullmatch(r"\(\d+\)", item)]
 
 
 def value_words(value: Value | _Absent) -> str:
@@ -389,9 +393,11 @@ def turning_out(step: Step) -> str:
     good, bad, field = step.values, step.other_values, FIELDS[step.field]
     if not bad:
         return "any known value"
-    if any(one in OTHER_TEXTS for one in good):
+    if any(value in OTHER_TEXTS for value in good):
         return (
-            "the same for all of these" if len(step.items) > 1 else f"anything but {either(one for one in bad if one not in OTHER_TEXTS)}"
+            "the same for all of these"
+            if len(step.items) > 1
+            else f"anything but {either(value for value in bad if value not in OTHER_TEXTS)}"
         )
     bound = _bound(field, good, bad)
     if bound:
@@ -403,7 +409,7 @@ def _bound(field: Field, good: Sequence[Value | _Absent], bad: Sequence[Value | 
     """Describe the good values as a range, or return nothing. Only for numbers, versions and dates, whose values are samples."""
     if field.kind not in ("integer", "version", "date") or len(good) < 2:
         return ""
-    ranked = sorted((field.order_key(one), one in good, one) for one in (*good, *bad) if one is not ABSENT)
+    ranked = sorted((field.order_key(value), value in good, value) for value in (*good, *bad) if value is not ABSENT)
     marks = [fits for _, fits, _ in ranked]
     if True not in marks:
         return ""
@@ -419,7 +425,7 @@ def _bound(field: Field, good: Sequence[Value | _Absent], bad: Sequence[Value | 
 
 def either(values: Iterable[Value | _Absent]) -> str:
     """Return values as alternatives."""
-    words = [value_words(one) for one in values]
+    words = [value_words(value) for value in values]
     if len(words) > _VALUES_MAX:
         words = [*words[:_VALUES_MAX], f"{len(words) - _VALUES_MAX} more"]
     return words[0] if len(words) == 1 else f"{', '.join(words[:-1])} or {words[-1]}"

@@ -116,7 +116,7 @@ class Cache:
     def calendar(self, folders: Sequence[Path]) -> Calendar:
         """Return the days on which the clauses in force change in one of these packs."""
         calendars = [self._calendar(folder)[0] for folder in folders]
-        as_of, known = {day for each in calendars for day in each.as_of}, {day for each in calendars for day in each.known}
+        as_of, known = {day for calendar in calendars for day in calendar.as_of}, {day for calendar in calendars for day in calendar.known}
         return Calendar((), (), tuple(sorted(as_of)), tuple(sorted(known)))
 
     def heads(self, folders: Sequence[Path], as_of: str, known: str) -> Heads | None:

@@ -108,7 +108,7 @@ def _named(field: str, atoms: tuple[Atom, ...]) -> list[Value]:
     if FIELDS[field].kind == "boolean":
         return [True]
     # A lone half of a surrogate pair is in no UTF-8 text, so no fact equals it, and no table could hold it.
-    texts = [value for value in _values(atoms) if isinstance(value, str) and not any("\ud800" <= one <= "\udfff" for one in value)]
+    texts = [value for value in _values(atoms) if isinstance(value, str) and not any("\ud800" <= char <= "\udfff" for char in value)]
     return list(dict.fromkeys([*FIELDS[field].values, *texts]))
 
 
@@ -123,7 +123,7 @@ def _ranges(field: str, atoms: tuple[Atom, ...], number: Callable[[Iterable[int]
     """
     by_key, key = FIELDS[field].kind != "version", FIELDS[field].order_key
     named = [atom.bound for atom in atoms if isinstance(atom, Order)] + (_values(atoms) if by_key else [])
-    points: list[Any] = sorted({one for one in map(key, named) if one is not None})
+    points: list[Any] = sorted({point for point in map(key, named) if point is not None})
     places: dict[Any, int] = {point: 2 * place + 1 for place, point in enumerate(points)}
     ranks = range(2 * len(points) + 1)
 
@@ -141,8 +141,8 @@ def _ranges(field: str, atoms: tuple[Atom, ...], number: Callable[[Iterable[int]
     truths = [along(atom) for atom in atoms]
     found: list[tuple[Any, bool, int]] = []
     for rank in ranks:
-        one = number(each[rank] for each in truths)
-        if found and found[-1][2] == one:
+        class_number = number(truth[rank] for truth in truths)
+        if found and found[-1][2] == class_number:
             found.pop()
-        found.append((points[rank // 2] if rank < ranks[-1] else None, rank % 2 == 1, one))
+        found.append((points[rank // 2] if rank < ranks[-1] else None, rank % 2 == 1, class_number))
     return found

@@ -350,23 +350,27 @@ class Calendar(NamedTuple):
 
     def in_force(self, asked: Sequence[str], as_of: str, known: str) -> tuple[tuple[str, ...], tuple[tuple[str, str], ...]]:
         """Return which of the asked documents (all when empty) are in force, and the other documents and clauses with the reason."""
-        reasons = [(one.id, one.set_aside(as_of, known)) for one in self.documents if not asked or one.id in asked]
-        in_force = tuple(one for one, reason in reasons if reason is None)
+        reasons = [(document.id, document.set_aside(as_of, known)) for document in self.documents if not asked or document.id in asked]
+        in_force = tuple(name for name, reason in reasons if reason is None)
         reasons += [(clause, _set_aside(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
         if as_of == NO_DAY:
             reasons += [
                 (clause, "uses a table with dates, but no date was given") for clause, document in self.asking if document in in_force
             ]
-        return in_force, tuple((one, reason) for one, reason in reasons if reason is not None)
+        return in_force, tuple((name, reason) for name, reason in reasons if reason is not None)
 
     def left_out(self, as_of: str, known: str) -> Calendar:
         """Return the part of the calendar that explains what is set aside, valid for the whole period of these dates."""
         names = {name for name, _ in self.in_force((), as_of, known)[1]}
-        clauses = tuple(one for one in self.clauses if one[0] in names)
-        asking = tuple(one for one in self.asking if one[0] in names)
-        names |= {one[1] for one in clauses} | {one[1] for one in asking}
+        clauses = tuple(clause for clause in self.clauses if clause[0] in names)
+        asking = tuple(entry for entry in self.asking if entry[0] in names)
+        names |= {clause[1] for clause in clauses} | {entry[1] for entry in asking}
         return Calendar(
-            documents=tuple(one for one in self.documents if one.id in names), clauses=clauses, as_of=(), known=(), asking=asking
+            documents=tuple(document for document in self.documents if document.id in names),
+            clauses=clauses,
+            as_of=(),
+            known=(),
+            asking=asking,
         )
 
     def period(self, as_of: str, known: str) -> tuple[int, int]:
@@ -386,14 +390,14 @@ def calendar_of(pack: Pack) -> Calendar:
     dated = [dates for _, _, dates in clauses] + [row.dates for matrix in pack.matrices for row in matrix.rows]
     # A document of which only the month or the year is known counts from its first day.
     dated += [
-        Dates(one.effective_from, one.effective_until, since + "-01" * (2 - since.count("-")) if since else None)
-        for one in pack.documents
-        for since in [one.published or one.not_before]
+        Dates(document.effective_from, document.effective_until, since + "-01" * (2 - since.count("-")) if since else None)
+        for document in pack.documents
+        for since in [document.published or document.not_before]
     ]
-    as_of = {day for one in dated for day in (one.since, one.until and day_after(one.until)) if day is not None}
-    known = {day for one in dated for day in (one.published, one.withdrawn) if day is not None}
+    as_of = {day for dates in dated for day in (dates.since, dates.until and day_after(dates.until)) if day is not None}
+    known = {day for dates in dated for day in (dates.published, dates.withdrawn) if day is not None}
     with_dates = {matrix.id for matrix in pack.matrices if matrix.dated}
-    asking = tuple((one.id, one.citation.document) for one in pack.clauses if not with_dates.isdisjoint(matrices_read(one)))
+    asking = tuple((clause.id, clause.citation.document) for clause in pack.clauses if not with_dates.isdisjoint(matrices_read(clause)))
     if asking:
         as_of.add(NO_DAY)
     return Calendar(documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), asking=asking)
@@ -411,8 +415,8 @@ def _yielding(clause: Clause, kept: dict[str, Clause]) -> Clause:
 
 def matrices_read(clause: Clause) -> list[str]:
     """Return the tables that a clause uses, each once."""
-    conditions = (one for whole in (clause.applies, clause.requires) if whole is not None for one in walk(whole))
-    return list(dict.fromkeys(one.matrix for one in conditions if isinstance(one, InMatrix)))
+    conditions = (part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole))
+    return list(dict.fromkeys(condition.matrix for condition in conditions if isinstance(condition, InMatrix)))
 
 
 def digest_of(clause: Clause, matrices: tuple[Matrix, ...]) -> str:
@@ -424,11 +428,11 @@ def digest_of(clause: Clause, matrices: tuple[Matrix, ...]) -> str:
 
     asked = matrices_read(clause)
     tables = [
-        (one.id, one.columns, one.unlisted, one.lapses, [(row.cells, row.listed, row.dates) for row in one.rows])
-        for one in matrices
-        if one.id in asked
+        (matrix.id, matrix.columns, matrix.unlisted, matrix.lapses, [(row.cells, row.listed, row.dates) for row in matrix.rows])
+        for matrix in matrices
+        if matrix.id in asked
     ]
-    precedence = [(one.clause, one.rule) for one in clause.yields_to]
+    precedence = [(other.clause, other.rule) for other in clause.yields_to]
     meaning = (clause.kind, clause.applies, clause.requires, clause.caps, clause.citation.words, clause.dates, precedence, tables)
     return sha256(repr(meaning).encode()).hexdigest()[:12]
 
@@ -439,7 +443,7 @@ def conditions_read(clause: Clause, matrices: tuple[Matrix, ...]) -> Iterator[Co
         for condition in walk(whole) if whole is not None else ():
             yield condition
             if isinstance(condition, InMatrix):
-                matrix = next(one for one in matrices if one.id == condition.matrix)
+                matrix = next(matrix for matrix in matrices if matrix.id == condition.matrix)
                 yield from (cell for row in matrix.rows for cell in row.cells if cell is not None)
 
 

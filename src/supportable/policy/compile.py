@@ -301,12 +301,12 @@ class _RunWriter(Writer):
         """Return the fields that a guard's own clauses and conditions read, or that are read below more than one of them."""
         own = {name for number in guard.clauses for name in self._fields_of(self.pack.clauses[number].requires)}
         own |= {name for condition in guard.below for name in self._fields_of(condition)}
-        below = Counter(name for one in guard.below.values() for name in self._fields_below(one))
+        below = Counter(name for child in guard.below.values() for name in self._fields_below(child))
         return own | {name for name, count in below.items() if count > 1}
 
     def _fields_below(self, guard: _Guard) -> set[str]:
         if guard.fields is None:
-            guard.fields = self._fields_to_load(guard).union(*(self._fields_below(one) for one in guard.below.values()))
+            guard.fields = self._fields_to_load(guard).union(*(self._fields_below(child) for child in guard.below.values()))
         return guard.fields
 
     def _fields_of(self, condition: Condition | None, of_item: bool = False) -> set[str]:
@@ -418,8 +418,8 @@ class _RunWriter(Writer):
         self.line(depth + 1, f"if {inner} {'<' if every else '>'} {target}: {target} = {inner}")
 
     def _emit_matrix(self, name: str, target: str, depth: int) -> None:
-        table = next(one for one in self.pack.matrices if one.id == name)
-        constant = f"m{[one.id for one in self.pack.matrices].index(name)}"
+        table = next(matrix for matrix in self.pack.matrices if matrix.id == name)
+        constant = f"m{[matrix.id for matrix in self.pack.matrices].index(name)}"
         self.constants[constant] = table
         key = "key"
         self.line(depth, f"{key} = ({''.join(self.field(column) + ', ' for column in table.columns)})")

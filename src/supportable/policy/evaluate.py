@@ -55,7 +55,7 @@ def evaluate(
 
     `below` evaluates subconditions; pass it to add caching.
     """
-    parts_by: Below = below or (lambda part, one: evaluate(part, deployment, matrices, one))
+    parts_by: Below = below or (lambda part, current: evaluate(part, deployment, matrices, current))
     match condition:
         case Always(truth):
             return Evaluation(truth, ())
@@ -72,12 +72,12 @@ def evaluate(
             found = deployment.listing(listing)
             if found.complete and not found.items:
                 return Evaluation(if_empty, (Read(listing, None, Known(0, found.sources)),))
-            each = [parts_by(part, one) for one in found.items]
-            return _joined(all_of, [*each, completeness(listing, found, TRUE)])
+            results = [parts_by(part, item) for item in found.items]
+            return _joined(all_of, [*results, completeness(listing, found, TRUE)])
         case Some(listing, part):
             found = deployment.listing(listing)
-            each = [parts_by(part, one) for one in found.items]
-            return _joined(any_of, [*each, completeness(listing, found, FALSE)])
+            results = [parts_by(part, item) for item in found.items]
+            return _joined(any_of, [*results, completeness(listing, found, FALSE)])
         case Same(name):
             return _same(name, deployment)
         case Count(listing, operator, bound):
@@ -119,7 +119,7 @@ def completeness(listing: str, found: Listing, neutral: Truth) -> Evaluation:
 def _same(name: str, deployment: Deployment) -> Evaluation:
     listing = FIELDS[name].listing or ""
     found = deployment.listing(listing)
-    reads = [Read(name, one.name, one.fact(name)) for one in found.items]
+    reads = [Read(name, item.name, item.fact(name)) for item in found.items]
     keys = {_same_key(name, read.fact) for read in reads if not isinstance(read.fact, Unknown)}
     if len(keys) > 1:
         return Evaluation(FALSE, tuple(read for read in reads if not isinstance(read.fact, Unknown)))

@@ -37,9 +37,9 @@ def of_each(packs: Iterable[_Named], load: Callable[[_Named], _Loaded]) -> list[
     """Return what `load` makes of each pack, named by its folder or number; raise `PackError` with every problem of every pack."""
     found: list[_Loaded] = []
     problems: list[Problem] = []
-    for one in packs:
+    for pack in packs:
         try:
-            found.append(load(one))
+            found.append(load(pack))
         except PackError as error:
             problems.extend(error.problems)
     if problems:
@@ -72,7 +72,7 @@ def compiled_packs(question: Question, about: Deployment | None = None, cache: C
     made = of_each(range(len(folders)), opened)
     if facts and heads is None:
         cache.save_heads(folders, as_of, known)
-    check_documents(documents, [one.pack for one in made])
+    check_documents(documents, [compiled.pack for compiled in made])
     return [compiled for compiled in made if not documents or _own(documents, compiled.pack)]
 
 
@@ -94,8 +94,8 @@ def narrowed(packs: Sequence[Pack], documents: Sequence[str]) -> tuple[Pack, ...
         return tuple(packs)
     return tuple(
         pack._replace(
-            documents=tuple(one for one in pack.documents if one.id in documents),
-            clauses=tuple(one for one in pack.clauses if one.citation.document in documents),
+            documents=tuple(document for document in pack.documents if document.id in documents),
+            clauses=tuple(clause for clause in pack.clauses if clause.citation.document in documents),
         )
         for pack in packs
         if _own(documents, pack)
@@ -103,15 +103,15 @@ def narrowed(packs: Sequence[Pack], documents: Sequence[str]) -> tuple[Pack, ...
 
 
 def _own(documents: Sequence[str], pack: Pack) -> tuple[str, ...]:
-    return tuple(one for one in documents if one in {document.id for document in pack.documents})
+    return tuple(document for document in documents if document in {document.id for document in pack.documents})
 
 
 def check_documents(documents: Sequence[str], packs: Iterable[Pack]) -> None:
     """Raise `UsageError` for a document that no pack holds."""
     known = [document.id for pack in packs for document in pack.documents]
-    for one in documents:
-        if one not in known:
-            near = nearest(one, known)
+    for document in documents:
+        if document not in known:
+            near = nearest(document, known)
             raise UsageError(
-                f"no pack contains a document `{one}`", None, f"did you mean `{near}`?" if near else f"documents: {', '.join(known)}"
+                f"no pack contains a document `{document}`", None, f"did you mean `{near}`?" if near else f"documents: {', '.join(known)}"
             )

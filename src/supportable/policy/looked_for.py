@@ -25,6 +25,6 @@ class LookedFor(NamedTuple):
         """Return whether a deployment, or one of its nodes, is known to have the facts; with a field, those of that field alone."""
         tests = [test for name, test in self.about if field in ("", name)]
         nodes = deployment.listing("nodes").items
-        if self.differs and not field and len({one.values.get(self.differs) for one in nodes}) < 2:
+        if self.differs and not field and len({node.values.get(self.differs) for node in nodes}) < 2:
             return False
         return bool(tests) and any(all(evaluate(test, deployment, {}, item).truth is TRUE for test in tests) for item in (None, *nodes))

@@ -65,7 +65,7 @@ def _files(folder: Path, revision: str, text: str) -> list[tuple[str, bytes]]:
                 found.append((f"{folder.name}/{path.as_posix()}", data.read()))
     if not found:
         raise UsageError(f"`{text}` cannot be read: there was no pack at that revision", None, hint)
-    return sorted(found, key=lambda one: (_place(Path(one[0].partition("/")[2])), one[0]))
+    return sorted(found, key=lambda file: (_place(Path(file[0].partition("/")[2])), file[0]))
 
 
 def _place(path: Path) -> int | None:

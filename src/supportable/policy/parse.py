@@ -92,13 +92,13 @@ def _clause_file(file: Node, documents: dict[str, Document], clauses: list[Claus
 
 def _tier(entry: Table, problems: Problems) -> Tier:
     known_keys(entry, ("id", "label", "level", "why", "means", "provided"), problems)
-    level = _one_of(entry, "level", [one.word for one in Level], problems)
+    level = _one_of(entry, "level", [known.word for known in Level], problems)
     return Tier(
         id=text_of(entry, "id", problems),
         label=text_of(entry, "label", problems),
         level=Level[level.upper()] if level else Level.UNSUPPORTED,
         why=text_of(entry, "why", problems),
-        means=tuple(_meaning(one, problems) for one in tables_of(entry, "means", problems, optional=True)),
+        means=tuple(_meaning(table, problems) for table in tables_of(entry, "means", problems, optional=True)),
         provided=optional_text(entry, "provided") or "",
     )
 
@@ -233,7 +233,7 @@ def _clause(entry: Table, document: str, confidence: str, scope: Condition | Non
         when=_case_conditions(entry, "when", problems),
         until=_case_conditions(entry, "until", problems),
         documents=tuple(texts_of(entry, "documents", problems)),
-        yields_to=tuple(_yields_to(one, problems) for one in tables_of(entry, "yields_to", problems, optional=True)),
+        yields_to=tuple(_yields_to(table, problems) for table in tables_of(entry, "yields_to", problems, optional=True)),
         examples=examples_of(entry, problems),
         dates=_effective(entry, problems),
         failed=saying_of(entry, "failed", problems),
@@ -308,7 +308,7 @@ def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
         if not isinstance(node, Items):
             problems.say(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
             continue
-        found.extend(example_of(kind.text, one, problems) for one in node.items)
+        found.extend(example_of(kind.text, item, problems) for item in node.items)
     return tuple(found)
 
 
@@ -347,7 +347,7 @@ def _matrices(
         for entry in tables_of(file, "rows", problems):
             row, hashes = _row(entry, columns, problems)
             rows.append(row)
-            sentences.extend((document, one, f"{name}#{row.id}") for one in hashes)
+            sentences.extend((document, digest, f"{name}#{row.id}") for digest in hashes)
         matrices.append(
             Matrix(id=name, columns=tuple(columns), rows=tuple(rows), unlisted=IF_EMPTY.get(unlisted, UNKNOWN), lapses=after == "lapses")
         )

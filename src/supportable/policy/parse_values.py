@@ -16,10 +16,10 @@ def tables_of(table: Table, key: str, problems: Problems, optional: bool = False
     if not isinstance(node, Items):
         problems.say(f"`{key}` must be a list of mappings", (node or table).place, f"write `{key}:` and one `- ...` per entry")
         return []
-    for one in node.items:
-        if not isinstance(one, Table):
-            problems.say(f"an entry of `{key}` must be a mapping", one.place)
-    return [one for one in node.items if isinstance(one, Table)]
+    for item in node.items:
+        if not isinstance(item, Table):
+            problems.say(f"an entry of `{key}` must be a mapping", item.place)
+    return [item for item in node.items if isinstance(item, Table)]
 
 
 def text_of(table: Table, key: str, problems: Problems) -> str:
@@ -41,8 +41,8 @@ def texts_of(table: Table, key: str, problems: Problems) -> list[str]:
         return []
     if isinstance(node, Scalar):
         return [node.text]
-    if isinstance(node, Items) and all(isinstance(one, Scalar) for one in node.items):
-        return [one.text for one in node.items if isinstance(one, Scalar)]
+    if isinstance(node, Items) and all(isinstance(item, Scalar) for item in node.items):
+        return [item.text for item in node.items if isinstance(item, Scalar)]
     problems.say(f"`{key}` must be a list of words", node.place)
     return []
 

@@ -49,7 +49,7 @@ def _versions(entry: Table, problems: Problems) -> Versions:
     return Versions(
         when=parse_scope(entry, "when", problems),
         fields=version_fields(entry, "fields", problems),
-        ranges=tuple(_range(one, problems) for one in tables_of(entry, "ranges", problems)),
+        ranges=tuple(_range(table, problems) for table in tables_of(entry, "ranges", problems)),
         source=text_of(entry, "source", problems),
     )
 

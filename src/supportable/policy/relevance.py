@@ -36,7 +36,7 @@ class Heads(NamedTuple):
     def silent(self, values: Mapping[str, Anything], listings: Listings) -> list[bool]:
         """Return for each pack whether it is certain that none of its clauses applies."""
         codes = self.questions.run(values, listings).outcomes
-        return [one.questions is not None and all(code == NOT_APPLICABLE for code in codes[slice(*one.questions)]) for one in self.heads]
+        return [head.questions is not None and all(code == NOT_APPLICABLE for code in codes[slice(*head.questions)]) for head in self.heads]
 
     def skipped(self, number: int, open_pack: Callable[[], Compiled]) -> Compiled:
         """Return a placeholder for a pack that is not loaded."""
@@ -57,7 +57,7 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
         asked = list(_questions(pack))
         questions += asked
         bare = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=(), topic_rules=())
-        documents = tuple(dict.fromkeys(one.citation.document for one in pack.clauses))
+        documents = tuple(dict.fromkeys(clause.citation.document for clause in pack.clauses))
         known = bool(asked) or not pack.clauses
         heads.append(Head(pack=bare, clauses=len(pack.clauses), documents=documents, questions=(begin, len(questions)) if known else None))
     empty = Pack(id="heads", issuer="", subject="", revision="", tiers=(), documents=(), clauses=())
@@ -82,4 +82,4 @@ def _questions(pack: Pack) -> Iterator[Clause]:
 
 def _is_small(condition: Condition) -> bool:
     """Whether a condition can be evaluated without its pack's tables."""
-    return not any(isinstance(one, InMatrix) for one in walk(condition))
+    return not any(isinstance(part, InMatrix) for part in walk(condition))

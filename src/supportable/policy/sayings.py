@@ -25,7 +25,7 @@ def places_of(text: str) -> list[str]:
     >>> places_of("{nodes}: {nodes.os.release|another system}[ until {end}]")
     ['nodes', 'nodes.os.release', 'end']
     """
-    return [one for place in _PLACE.findall(text) for one in place.split("|") if _is_name(one, place)]
+    return [alternative for place in _PLACE.findall(text) for alternative in place.split("|") if _is_name(alternative, place)]
 
 
 def _is_name(text: str, place: str) -> bool:
@@ -35,7 +35,7 @@ def _is_name(text: str, place: str) -> bool:
 
 def unknown_places(text: str) -> list[str]:
     """Return the unknown placeholders."""
-    return [one for one in places_of(text) if one not in PLACES and one not in FIELDS]
+    return [place for place in places_of(text) if place not in PLACES and place not in FIELDS]
 
 
 def filled(text: str, value: Callable[[str], str | None], *, capital: bool = True) -> str | None:
@@ -47,8 +47,8 @@ def filled(text: str, value: Callable[[str], str | None], *, capital: bool = Tru
     missing = False
 
     def first(place: str) -> str | None:
-        found = (value(one) if _is_name(one, place) else one for one in place.split("|"))
-        return next((one for one in found if one is not None), None)
+        found = (value(alternative) if _is_name(alternative, place) else alternative for alternative in place.split("|"))
+        return next((alternative for alternative in found if alternative is not None), None)
 
     def part(found: re.Match[str]) -> str:
         return "" if any(first(place) is None for place in _PLACE.findall(found[1])) else found[1]

@@ -113,7 +113,7 @@ def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Co
     """Return compiled packs, each followed by a small one with its clauses about the topics of a deployment, if it has any."""
     stated = topics_of(deployment)
     found = [compiled for compiled in packs if not is_about_topics(compiled.pack)]
-    return [one for compiled in found for one in (compiled, _compiled(compiled, stated)) if one] if stated else found
+    return [pack for compiled in found for pack in (compiled, _compiled(compiled, stated)) if pack] if stated else found
 
 
 def is_about_topics(pack: Pack) -> bool:

@@ -21,7 +21,7 @@ def check(pack: Pack, place: Place, examples: bool = True) -> list[Problem]:
     return [
         *_check_names(pack, place),
         *_check_matrices(pack, place),
-        *(one for clause in pack.clauses for one in _check_clause(clause, pack, examples)),
+        *(problem for clause in pack.clauses for problem in _check_clause(clause, pack, examples)),
         *_check_topic_rules(pack),
         *_check_topics(pack),
     ]
@@ -49,12 +49,12 @@ def _check_names(pack: Pack, place: Place) -> Iterator[Problem]:
             yield Problem(f"clause `{clause.id}` is defined twice", clause.place, f"it is first defined at {seen[clause.id]}")
         seen.setdefault(clause.id, clause.place)
     for what, ids in (
-        ("tier", [one.id for one in pack.tiers]),
-        ("document", [one.id for one in pack.documents]),
-        ("matrix", [one.id for one in pack.matrices]),
+        ("tier", [tier.id for tier in pack.tiers]),
+        ("document", [document.id for document in pack.documents]),
+        ("matrix", [matrix.id for matrix in pack.matrices]),
     ):
-        for one in dict.fromkeys(one for one in ids if ids.count(one) > 1):
-            yield Problem(f"{what} `{one}` is defined twice", place, "keep one of them")
+        for duplicate in dict.fromkeys(name for name in ids if ids.count(name) > 1):
+            yield Problem(f"{what} `{duplicate}` is defined twice", place, "keep one of them")
     levels = [tier.level for tier in pack.tiers]
     if levels != sorted(levels, reverse=True):
         yield Problem("the tiers are not ordered best first", place, "order them by level: full, limited, unsupported")
@@ -65,9 +65,9 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[Proble
     if clause.caps is not None and clause.caps not in [tier.id for tier in pack.tiers]:
         yield Problem(f"unknown tier `{clause.caps}`", place, _near(clause.caps, [tier.id for tier in pack.tiers]))
     for other in clause.yields_to:
-        if other.clause not in [one.id for one in pack.clauses]:
-            yield Problem(f"unknown clause `{other.clause}`", place, _near(other.clause, [one.id for one in pack.clauses]))
-        elif any(back.clause == clause.id for one in pack.clauses if one.id == other.clause for back in one.yields_to):
+        if other.clause not in [clause.id for clause in pack.clauses]:
+            yield Problem(f"unknown clause `{other.clause}`", place, _near(other.clause, [clause.id for clause in pack.clauses]))
+        elif any(back.clause == clause.id for candidate in pack.clauses if candidate.id == other.clause for back in candidate.yields_to):
             yield Problem(f"`{clause.id}` and `{other.clause}` yield to each other", place, "only one of them can take precedence")
     if clause.caps is not None and pack.tiers and clause.caps == pack.tiers[0].id:
         yield Problem(f"`{clause.id}` caps at the best tier", place, "specify the tier that applies if the requirement does not hold")
@@ -85,8 +85,8 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[Proble
     yield from _check_component(clause)
     if clause.offer is not None:
         for lifted in clause.offer.lifts:
-            if lifted not in [one.id for one in pack.clauses if one.kind == "requirement"]:
-                known = [one.id for one in pack.clauses if one.kind == "requirement"]
+            if lifted not in [clause.id for clause in pack.clauses if clause.kind == "requirement"]:
+                known = [clause.id for clause in pack.clauses if clause.kind == "requirement"]
                 yield Problem(f"`offer` lifts `{lifted}`, which is not a requirement of this pack", place, _near(lifted, known))
     for condition in (clause.applies, clause.requires, clause.offer and clause.offer.bought):
         if condition is not None:
@@ -112,9 +112,9 @@ def _cannot(clause: Clause, kind: str, pack: Pack) -> bool:
     if kind == "holds":
         return clause.requires == Always(FALSE)
     asked = clause.requires.part if isinstance(clause.requires, Every) else clause.requires
-    tables = [one for one in pack.matrices if isinstance(asked, InMatrix) and one.id == asked.matrix]
+    tables = [matrix for matrix in pack.matrices if isinstance(asked, InMatrix) and matrix.id == asked.matrix]
     return kind == "fails" and any(
-        one.unlisted is not FALSE and all(row.listed and row.dates.until is None for row in one.rows) for one in tables
+        table.unlisted is not FALSE and all(row.listed and row.dates.until is None for row in table.rows) for table in tables
     )
 
 
@@ -134,9 +134,9 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
                 yield Problem(f"`{inner}` cannot be nested in `{listing}`", place, "put the two conditions side by side")
             yield from _check_condition(part, inner, pack, place)
         case InMatrix(name):
-            matrix = next((one for one in pack.matrices if one.id == name), None)
+            matrix = next((matrix for matrix in pack.matrices if matrix.id == name), None)
             if matrix is None:
-                yield Problem(f"unknown matrix `{name}`", place, _near(name, [one.id for one in pack.matrices]))
+                yield Problem(f"unknown matrix `{name}`", place, _near(name, [matrix.id for matrix in pack.matrices]))
             else:
                 for column in matrix.columns:
                     if column in FIELDS:
@@ -166,8 +166,8 @@ def _check_matrices(pack: Pack, place: Place) -> Iterator[Problem]:
 
 def _check_rows(matrix: Matrix, place: Place) -> Iterator[Problem]:
     ids = [row.id for row in matrix.rows]
-    for one in dict.fromkeys(one for one in ids if ids.count(one) > 1):
-        yield Problem(f"row `{one}` of matrix `{matrix.id}` is defined twice", place, "give each row its own id")
+    for duplicate in dict.fromkeys(name for name in ids if ids.count(name) > 1):
+        yield Problem(f"row `{duplicate}` of matrix `{matrix.id}` is defined twice", place, "give each row its own id")
     for row in matrix.rows:
         for cell in row.cells:
             if isinstance(cell, Order) and not FIELDS[cell.field].comparable:

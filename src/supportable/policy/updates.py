@@ -42,9 +42,9 @@ def updated_packs(folder: Path | None, named: Iterable[Path | str] = ()) -> tupl
     """Return the installed updates that are newer than the built-in packs and not replaced by a named pack."""
     if folder is None or not (folder := readable_folder(folder)).is_dir():
         return ()
-    own = {one.resolve().name for one in pack_folders(tuple(Path(one) for one in named)) if one.parent != SHIPPED}
-    found = sorted(one for one in folder.iterdir() if (one / "pack.yaml").is_file())
-    return tuple(one for one in found if one.name not in own and _is_newer(one))
+    own = {folder.resolve().name for folder in pack_folders(tuple(Path(path) for path in named)) if folder.parent != SHIPPED}
+    found = sorted(path for path in folder.iterdir() if (path / "pack.yaml").is_file())
+    return tuple(pack for pack in found if pack.name not in own and _is_newer(pack))
 
 
 def _is_newer(folder: Path) -> bool:

@@ -48,7 +48,7 @@ _COMMIT = re.compile(r"[0-9a-f]{7,40}")
 
 def kept_where(document: Document, upkeep: Upkeep) -> Kept | None:
     """Return a document's public source from the upkeep, else from its address, or `None`."""
-    said = next((one for one in upkeep.kept_in if one.document == document.id), None)
+    said = next((source for source in upkeep.kept_in if source.document == document.id), None)
     if said is not None:
         return said
     found = _ON_GITHUB.fullmatch(document.address)
@@ -74,16 +74,16 @@ def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
         return Upkeep()
     known_keys(tree, ("kept_in", "looked_for"), problems)
     return Upkeep(
-        kept_in=tuple(_kept(one, pack, problems) for one in _entries(tree, "kept_in", problems)),
-        looked_for=tuple(_looked_for(one, pack, problems) for one in _entries(tree, "looked_for", problems)),
+        kept_in=tuple(_kept(entry, pack, problems) for entry in _entries(tree, "kept_in", problems)),
+        looked_for=tuple(_looked_for(entry, pack, problems) for entry in _entries(tree, "looked_for", problems)),
     )
 
 
 def _entries(tree: Table, key: str, problems: Problems) -> list[Table]:
     written = tree.get(key)
-    if written is not None and not (isinstance(written, Items) and all(isinstance(one, Table) for one in written.items)):
+    if written is not None and not (isinstance(written, Items) and all(isinstance(item, Table) for item in written.items)):
         problems.say(f"`{key}` must be a list of mappings", written.place, f"write `{key}:` and one `- ...` per entry")
-    return [one for one in written.items if isinstance(one, Table)] if isinstance(written, Items) else []
+    return [item for item in written.items if isinstance(item, Table)] if isinstance(written, Items) else []
 
 
 def _kept(entry: Table, pack: Pack, problems: Problems) -> Kept:
@@ -92,7 +92,7 @@ def _kept(entry: Table, pack: Pack, problems: Problems) -> Kept:
     is_list = isinstance(entry.get("path"), Items)
     paths = (texts_of(entry, "path", problems) if is_list else []) or [_text(entry, "path", problems)]
     commit, branch = (_text(entry, key, problems) if entry.get(key) is not None else "" for key in ("commit", "branch"))
-    _check_names([document] if document else [], [one.id for one in pack.documents], (entry, "document"), problems)
+    _check_names([document] if document else [], [document.id for document in pack.documents], (entry, "document"), problems)
     if repository and not _REPOSITORY.fullmatch(repository):
         problems.say(f"`{repository}` is not a repository name", place_of(entry, "repository"), "write OWNER/NAME")
     for path in (path for path in paths if path.startswith("/") or ".." in path.split("/")):
@@ -118,10 +118,10 @@ def _looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
         else:
             problems.say(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "`supportable facts --fields` lists them"))
     written = entry.get("clauses")
-    clauses = tuple(one.text for one in written.items if not isinstance(one, Items | Table)) if isinstance(written, Items) else ()
+    clauses = tuple(item.text for item in written.items if not isinstance(item, Items | Table)) if isinstance(written, Items) else ()
     if written is not None and not clauses:
         problems.say("`clauses` must be a list of ids", written.place, "write `clauses: [ID]`, or leave it out")
-    _check_names(clauses, [one.id for one in pack.clauses], (entry, "clauses"), problems)
+    _check_names(clauses, [clause.id for clause in pack.clauses], (entry, "clauses"), problems)
     differs = _text(entry, "differs", problems) if entry.get("differs") is not None else ""
     if differs and not (differs in FIELDS and FIELDS[differs].listing == "nodes"):
         problems.say(f"`{differs}` is not a node field", place_of(entry, "differs"), "use one such as nodes.os.minor_release")

@@ -46,13 +46,13 @@ class Versions(NamedTuple):
         for field in self.fields:
             version = known.get(field)
             if isinstance(version, str) and fits(self.when, known):
-                yield version, any(one.has(version) for one in self.ranges)
+                yield version, any(span.has(version) for span in self.ranges)
 
 
 def has_build(fields: Sequence[str], known: Known) -> bool:
     """Return whether one of these fields has a build: three numbers or more. "13.0" and "19.0.0.0.0" only name a release."""
     versions = (known.get(field) for field in fields)
-    return any(isinstance(one, str) and _BUILD.search(one) and len(version_key(one) or ()) > 1 for one in versions)
+    return any(isinstance(version, str) and _BUILD.search(version) and len(version_key(version) or ()) > 1 for version in versions)
 
 
 def is_shown_current(update: str, known: Known) -> bool:

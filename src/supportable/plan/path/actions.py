@@ -101,8 +101,8 @@ def run_of(records: Records) -> Records:
 def few_of(ways: Sequence[Sequence[int]], old: tuple[int, ...], last: tuple[int, ...]) -> Iterable[tuple[int, ...]]:
     """Yield all combinations if there are few; otherwise everything together, each change alone, and all but one."""
     size = 1
-    for one in ways:
-        size *= len(one)
+    for way in ways:
+        size *= len(way)
     if size <= SETS_MAX:
         yield from product(*ways)
         return

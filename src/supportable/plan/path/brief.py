@@ -25,14 +25,14 @@ _AT_ONCE = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 def order_of(path: Path, steps: Sequence[Done], *, machine: bool) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the support status during the rollout. A vendor's procedure for a step takes precedence."""
-    whole = path if any(one.kind == "together" for one in path.stages) else path.beside
+    whole = path if any(stage.kind == "together" for stage in path.stages) else path.beside
     machines = whole is not None and any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
-    own = [one.procedure.order for one in steps if one.procedure is not None and one.procedure.order]
+    own = [step.procedure.order for step in steps if step.procedure is not None and step.procedure.order]
     if own:
         return (), " ".join(dict.fromkeys(["Follow the steps in the order above."] * (len(steps) > 1) + own))
-    if not (path.blocked or machines or any(one.beside or (one.procedure is not None and one.procedure.beside) for one in steps)):
+    if not (path.blocked or machines or any(step.beside or (step.procedure is not None and step.procedure.beside) for step in steps)):
         return tuple(_stages(path)), " ".join(_on_the_way(path))
-    before = [str(number) for number, _ in enumerate(takewhile(lambda one: one.step.field not in (*MACHINES, *LARGE), steps), 1)]
+    before = [str(number) for number, _ in enumerate(takewhile(lambda done: done.step.field not in (*MACHINES, *LARGE), steps), 1)]
     first = f"Complete step{'s' * (len(before) > 1)} {joined(before)} first. " if 0 < len(before) < len(steps) else ""
     old = "" if path.start.met else " The old one is not fully supported until then."
     return (), f"{first}Build the new {'machine' if machine else 'cluster'} alongside the old one, then migrate.{old}"
@@ -40,9 +40,9 @@ def order_of(path: Path, steps: Sequence[Done], *, machine: bool) -> tuple[tuple
 
 def _stages(path: Path) -> Iterator[str]:
     for stage in path.stages:
-        work = list(dict.fromkeys(work_words(*one) for one in stage.does)) or ["Validate the changes"]
+        work = list(dict.fromkeys(work_words(*task) for task in stage.does)) or ["Validate the changes"]
         where = _where(stage)
-        yield where + joined([one if not where and not at else inside(one) for at, one in enumerate(work)])
+        yield where + joined([text if not where and not at else inside(text) for at, text in enumerate(work)])
 
 
 def _where(stage: Stage) -> str:
@@ -63,11 +63,11 @@ def _on_the_way(path: Path) -> Iterator[str]:
         mended = max(below, default=0) + 1
         last = next((at for at, stage in enumerate(path.stages, 1) if any(step.number == mended for step in stage.steps)), len(path.stages))
         yield f"All rules are met once {f'stage {last}' if len(path.stages) > 1 else 'this'} is complete."
-    for one in deadlines(path):
-        number = next(at for at, stage in enumerate(path.stages, 1) if any(step.number == one.step for step in stage.steps))
-        yield f"Complete stage {number} by {day_in_words(one.day)}."
+    for deadline in deadlines(path):
+        number = next(at for at, stage in enumerate(path.stages, 1) if any(step.number == deadline.step for step in stage.steps))
+        yield f"Complete stage {number} by {day_in_words(deadline.day)}."
 
 
 def _matter(at: At) -> str:
-    asked = dict.fromkeys(issuer_name(one.requirement.pack.issuer) for one in at.in_the_way)
+    asked = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in at.in_the_way)
     return printable(f"{joined(list(asked))} require{'s' if len(asked) == 1 else ''} a change that comes only with the last step")

@@ -33,21 +33,21 @@ def detours_of(works: Works, asked: frozenset[str]) -> list[tuple[Unit, ...]]:
         if not asked.isdisjoint((unit.field, *unit.move.resets)):
             extended = _with_stations(works, unit)
             if extended != unit:
-                found.append(tuple(extended if one is unit else one for one in works.units))
-    found += [(*works.units, one) for one in _passing(works, len(works.units)) if one.field in asked]
+                found.append(tuple(extended if other is unit else other for other in works.units))
+    found += [(*works.units, extra) for extra in _passing(works, len(works.units)) if extra.field in asked]
     return found
 
 
 def _with_stations(works: Works, unit: Unit) -> Unit:
-    slots = [(slot, value) for one in unit.stations[-1].values() for slot, value in one.items() if slot[0] == unit.field]
+    slots = [(slot, value) for effects in unit.stations[-1].values() for slot, value in effects.items() if slot[0] == unit.field]
     values = [value for value in works.space.ground.values(unit.field) if all(_between(works, slot, value, aim) for slot, aim in slots)]
     found = []
     for value in values:
         station, left = _station(works, unit, [slot for slot, _ in slots], value)
         found.append((left, value, station))
-    chosen = sorted(found, key=lambda one: one[0])[:STATIONS_MAX]
+    chosen = sorted(found, key=lambda candidate: candidate[0])[:STATIONS_MAX]
     order = {value: number for number, value in enumerate(values)}
-    in_order = sorted(chosen, key=lambda one: _rank(unit.field, one[1], order))
+    in_order = sorted(chosen, key=lambda candidate: _rank(unit.field, candidate[1], order))
     return unit._replace(stations=(*(station for _, _, station in in_order), unit.stations[-1]))
 
 
@@ -86,7 +86,7 @@ def _station(works: Works, unit: Unit, slots: list[FactRef], value: Value | _Abs
             left, held = best[0], {**held, **best[1]}
     owners = list(unit.stations[-1])
     by_owner: dict[str | None, Effects] = {
-        owner: {slot: one for slot, one in held.items() if owner is None or slot[1] in (owner, None)} for owner in owners
+        owner: {slot: chosen for slot, chosen in held.items() if owner is None or slot[1] in (owner, None)} for owner in owners
     }
     return by_owner, left
 
@@ -121,8 +121,8 @@ def _passing(works: Works, number: int) -> Iterable[Unit]:
         slots = [slot for slot in works.space.slots_of([field]) if works.base_value(slot) is not None]
         values = list(_passed_values(works, field, slots))
         if values:
-            ranked.append((min(left for left, _ in values), field, by, [one for _, one in values]))
-    for _, field, by, stations in sorted(ranked, key=lambda one: one[:2])[:PASSING_MAX]:
+            ranked.append((min(left for left, _ in values), field, by, [station for _, station in values]))
+    for _, field, by, stations in sorted(ranked, key=lambda candidate: candidate[:2])[:PASSING_MAX]:
         move = works.space.move(field)
         assert move is not None
         on_nodes = FIELDS[field].listing == "nodes"
@@ -154,11 +154,11 @@ def _passed_values(works: Works, field: str, slots: list[FactRef]) -> Iterable[t
                 own = held.setdefault(slot[1] if on_nodes else None, {})
                 own.update(works.reset_by(slot))
                 own[slot] = value
-            flat = {slot: one for effects in held.values() for slot, one in effects.items()}
+            flat = {slot: effect for effects in held.values() for slot, effect in effects.items()}
             found.append((_in_the_way(works, flat), value, held))
     order = {value: number for number, (_, value, _) in enumerate(found)}
-    least = sorted(found, key=lambda one: one[0])[:2]
-    yield from ((left, held) for left, value, held in sorted(least, key=lambda one: _rank(field, one[1], order)))
+    least = sorted(found, key=lambda candidate: candidate[0])[:2]
+    yield from ((left, held) for left, value, held in sorted(least, key=lambda candidate: _rank(field, candidate[1], order)))
 
 
 def _passable(works: Works, slot: FactRef, value: Value | _Absent) -> bool:

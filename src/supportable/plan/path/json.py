@@ -24,11 +24,15 @@ def path_tree(path: Path) -> Json:
         "detours": list(path.detours),
         "looks": [{"field": field, "item": owner and printable(owner), "value": value(hoped)} for (field, owner), hoped in path.looks],
         "start": _at(path.start),
-        "stages": [_stage(one) for one in path.stages],
-        "deadlines": [{"day": one.day, "do": one.step, "because": [requirement(each) for each in one.then]} for one in deadlines(path)],
+        "stages": [_stage(stage) for stage in path.stages],
+        "deadlines": [
+            {"day": deadline.day, "do": deadline.step, "because": [requirement(cause) for cause in deadline.then]}
+            for deadline in deadlines(path)
+        ],
         "until": last.day if last is not None and path.stages else None,
         "blocked": [
-            {**requirement(one.rule), "by": [{"field": field, **_held("value", held)} for field, held in one.by]} for one in path.blocked
+            {**requirement(block.rule), "by": [{"field": field, **_held("value", held)} for field, held in block.by]}
+            for block in path.blocked
         ],
         "beside": path_tree(path.beside) if path.beside is not None else None,
     }
@@ -37,8 +41,8 @@ def path_tree(path: Path) -> Json:
 def _at(at: At) -> Json:
     return {
         "met": at.met,
-        "issuers": [{"issuer": one.issuer, "worst": _word(one.worst), "best": _word(one.best)} for one in at.standings],
-        "in_the_way": [{**requirement(one.requirement), "fails": one.fails} for one in at.in_the_way],
+        "issuers": [{"issuer": standing.issuer, "worst": _word(standing.worst), "best": _word(standing.best)} for standing in at.standings],
+        "in_the_way": [{**requirement(unmet.requirement), "fails": unmet.fails} for unmet in at.in_the_way],
         "last": at.last.day if at.last is not None else None,
     }
 
@@ -51,9 +55,9 @@ def _stage(stage: Stage) -> Json:
     return {
         "kind": stage.kind,
         "does": [{"field": field, "does": does, **_held("value", held)} for field, does, held in stage.does],
-        "nodes": [printable(one) for one in stage.nodes],
+        "nodes": [printable(node) for node in stage.nodes],
         "at_once": stage.at_once,
-        "steps": [_step(one) for one in stage.steps],
+        "steps": [_step(step) for step in stage.steps],
     }
 
 
@@ -61,16 +65,23 @@ def _step(step: PathStep) -> Json:
     return {
         "number": step.number,
         "kind": step.kind,
-        "nodes": [printable(one) for one in step.nodes],
-        "changes": [_change(one) for one in step.changes],
-        "out": [printable(one) for one in step.out],
+        "nodes": [printable(node) for node in step.nodes],
+        "changes": [_change(change) for change in step.changes],
+        "out": [printable(name) for name in step.out],
         "after": _at(step.after),
     }
 
 
-def _change(one: StepChange) -> Json:
-    item = one.item and printable(one.item)
-    return {"field": one.field, "item": item, **_held("old", one.old), **_held("new", one.new), "own": one.own, "detour": one.detour}
+def _change(step_change: StepChange) -> Json:
+    item = step_change.item and printable(step_change.item)
+    return {
+        "field": step_change.field,
+        "item": item,
+        **_held("old", step_change.old),
+        **_held("new", step_change.new),
+        "own": step_change.own,
+        "detour": step_change.detour,
+    }
 
 
 def _held(name: str, held: Current) -> Json:

@@ -182,7 +182,7 @@ class _Walk:
         self.records = Records()
         none = (0,) * len(works.on_nodes)
         self.group = {name: number for number, names in enumerate(works.groups) for name in names}
-        self.nodes = {one.name: none for one in works.base.listing("nodes").items}
+        self.nodes = {item.name: none for item in works.base.listing("nodes").items}
         self.out: tuple[str, ...] = ()
         self.at_once = max(1, out_at_once if out_at_once is not None else len(self.nodes) // 8)
         self.cost = Cost()
@@ -193,7 +193,7 @@ class _Walk:
 
     def stages(self, actions: Sequence[Action]) -> Iterable[Stage]:
         """Yield the stages, merging consecutive rolling changes of the same work."""
-        parts = [part for one in actions for part in (one.parts if one.old is not None and not one.together else (one,))]
+        parts = [part for action in actions for part in (action.parts if action.old is not None and not action.together else (action,))]
         while parts:
             same = 1
             work = self._work(parts[0])
@@ -210,8 +210,8 @@ class _Walk:
             del parts[:same]
 
     def _work(self, action: Action) -> tuple[tuple[str, str, Current], ...]:
-        found = [(self.works.whole[number], at) for one in (*action.inside, action) for number, at in one.whole]
-        for part in (part for one in (*action.inside, action) for part in one.parts):
+        found = [(self.works.whole[number], at) for nested in (*action.inside, action) for number, at in nested.whole]
+        for part in (part for nested in (*action.inside, action) for part in nested.parts):
             if part.old is not None and part.new is not None:
                 stations = zip(self.works.on_nodes, part.old[1], part.new[1], strict=True)
                 found += [(unit, after) for unit, before, after in stations if before != after]
@@ -249,7 +249,7 @@ class _Walk:
             for name in some:
                 own = tuple(self._node_changes(name, self.nodes[name], action.new[1]))
                 self.nodes[name] = action.new[1]
-                self.out = tuple(one for one in self.out if one != name)
+                self.out = tuple(other for other in self.out if other != name)
                 self.records = after_work(self.records, self.search.moved(action), self.works)
                 yield self._step("back" if out else "change", (name,), own)
             if action.run_each:
@@ -311,7 +311,7 @@ class _Walk:
                 yield from self._set(unit, self.works.effects(unit, after, name), after)
 
     def _set(self, unit: Unit, effects: Effects, at: int) -> Iterable[StepChange]:
-        for (field, item), value in sorted(effects.items(), key=lambda one: one[0][0] != unit.field):
+        for (field, item), value in sorted(effects.items(), key=lambda effect: effect[0][0] != unit.field):
             own = field == unit.field
             old = self._value_now((field, item))
             if not own and old is None and value is None:
@@ -326,7 +326,7 @@ class _Walk:
             return self._now.values.get(field)
         if item in self._items:
             return self._items[item].values.get(field)
-        return next((one.values.get(field) for one in self._now.listing(field.partition(".")[0]).items if one.name == item), None)
+        return next((owner.values.get(field) for owner in self._now.listing(field.partition(".")[0]).items if owner.name == item), None)
 
     def _validated(self, before: Records) -> tuple[StepChange, ...]:
         move = self.works.space.model.moves.get(RUN)
@@ -340,23 +340,27 @@ class _Walk:
         works = self.works
         deployment = works.deployment(self.whole, self.nodes, self.out, self.records)
         self._now = deployment
-        self._items.update({one.name: one for one in deployment.listing("nodes").items})
+        self._items.update({item.name: item for item in deployment.listing("nodes").items})
         present = frozenset((self.group[name], own) for name, own in self.nodes.items() if name not in self.out)
         number = len(self.nodes) - len(self.out)
         key = (self.whole, present, number, self.records)
         if key not in self._judged:
-            standings = tuple(Standing(one.issuer, one.worst, one.best) for one in judge(deployment, works.space.ground.packs))
+            standings = tuple(
+                Standing(verdict.issuer, verdict.worst, verdict.best) for verdict in judge(deployment, works.space.ground.packs)
+            )
             numbers = works.look(self.whole, present, number, self.records).in_the_way
             failing = _failing(works.space, deployment)
-            found = tuple(InTheWay(works.space.ground.requirements[one], one in failing) for one in numbers if one != NOBODY_SPEAKS)
+            found = tuple(
+                InTheWay(works.space.ground.requirements[number], number in failing) for number in numbers if number != NOBODY_SPEAKS
+            )
             self._judged[key] = (standings, found, NOBODY_SPEAKS in numbers)
         at = At(deployment, *self._judged[key], None)
         return at._replace(last=self._last(deployment)) if self.days is not None and at.met else at
 
     def _last(self, deployment: Deployment) -> Last:
         # Future rows may distinguish nodes that today's clauses do not.
-        own = frozenset((item.name, *item.values.items()) for one in deployment.listings.values() for item in one.items)
-        alike = frozenset(frozenset(one[1:]) for one in own)
+        own = frozenset((item.name, *item.values.items()) for listing in deployment.listings.values() for item in listing.items)
+        alike = frozenset(frozenset(entry[1:]) for entry in own)
         key = (frozenset(deployment.values.items()), alike, len(own))
         if key not in self._lasts:
             assert self.days is not None

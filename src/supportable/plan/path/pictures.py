@@ -18,7 +18,7 @@ from supportable.plan.path.path import At, Path
 from supportable.plan.path.words import deadlines, held_words, state_at
 from supportable.plan.path.works import RUN
 
-_One = TypeVar("_One")
+_Shown = TypeVar("_Shown")
 OUT = "out"
 PATTERNS = 8
 _STATES = ("full", "limited", "unsupported", "undecided", "silent")
@@ -89,7 +89,7 @@ class Picture(NamedTuple):
     def states(self) -> list[str]:
         """The states that any issuer has, best first."""
         found = {piece.shows for row in self.levels for piece in row.pieces}
-        return [one for one in _STATES if one in found]
+        return [state for state in _STATES if state in found]
 
 
 def picture(path: Path) -> Picture | None:
@@ -100,10 +100,13 @@ def picture(path: Path) -> Picture | None:
     edges, stage_edges = _edges(path)
     looks: dict[object, Look] = {}
     rows = tuple(_row(name, [_look(looks, runs(at.deployment)) for at in ats], edges) for name, runs in _shown(path))
-    issuers = [one.issuer for one in path.start.standings]
-    levels = [Row(one, _pieces([_state(at, one) for at in ats], edges, lambda state: (state, state, "word"))) for one in issuers]
-    speaking = tuple(one for one in levels if {piece.shows for piece in one.pieces} != {"silent"})
-    dues = tuple(Due(day=one.day, step=one.step, at=written(edges[one.step]), after=edges[one.step] < 45_000) for one in deadlines(path))
+    issuers = [standing.issuer for standing in path.start.standings]
+    levels = [Row(issuer, _pieces([_state(at, issuer) for at in ats], edges, lambda state: (state, state, "word"))) for issuer in issuers]
+    speaking = tuple(level for level in levels if {piece.shows for piece in level.pieces} != {"silent"})
+    dues = tuple(
+        Due(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
+        for deadline in deadlines(path)
+    )
     outs = any(piece.shows == OUT for row in rows for piece in row.pieces)
     return Picture(
         heads=tuple(_heads(path, stage_edges)),
@@ -128,8 +131,8 @@ def _edges(path: Path) -> tuple[list[int], list[int]]:
     widths.append(widths[0])
     stages.append(len(widths))
     whole, before, edges = sum(widths), Fraction(0), [0]
-    for one in widths:
-        before += one
+    for width in widths:
+        before += width
         edges.append(percent(before, whole))
     return edges, [edges[at] for at in stages]
 
@@ -140,17 +143,17 @@ _Runs = Callable[[Deployment], Sequence[tuple[str, Current]] | None]
 
 def _shown(path: Path) -> list[tuple[str, _Runs]]:
     """Return the rows: one for deployment-wide changes, if any, and one per node if nodes change."""
-    nodes = [one.name for one in path.start.deployment.listing("nodes").items]
-    own = [one for step in path.steps for one in step.changes if one.own and one.field != RUN]
-    of_nodes = list(dict.fromkeys(one.field for one in own if one.item in nodes))
-    of_whole = list(dict.fromkeys((one.field, one.item) for one in own if one.item not in nodes))
+    nodes = [item.name for item in path.start.deployment.listing("nodes").items]
+    own = [change for step in path.steps for change in step.changes if change.own and change.field != RUN]
+    of_nodes = list(dict.fromkeys(change.field for change in own if change.item in nodes))
+    of_whole = list(dict.fromkeys((change.field, change.item) for change in own if change.item not in nodes))
     found: list[tuple[str, _Runs]] = []
     if of_whole:
         found.append(
             ("deployment", lambda deployment: [(_named(field, item), _value(deployment, field, item)) for field, item in of_whole])
         )
     if of_nodes or any(step.out for step in path.steps):
-        found += [(printable(one), _of_node(one, of_nodes)) for one in nodes]
+        found += [(printable(node), _of_node(node, of_nodes)) for node in nodes]
     return found
 
 
@@ -161,12 +164,12 @@ def _named(field: str, item: str | None) -> str:
 def _value(deployment: Deployment, field: str, item: str | None) -> Current:
     if item is None:
         return deployment.values.get(field)
-    return next((one.values.get(field) for one in deployment.listing(field.partition(".")[0]).items if one.name == item), None)
+    return next((owner.values.get(field) for owner in deployment.listing(field.partition(".")[0]).items if owner.name == item), None)
 
 
 def _of_node(name: str, fields: Sequence[str]) -> _Runs:
     def runs(deployment: Deployment) -> Sequence[tuple[str, Current]] | None:
-        node = next((one for one in deployment.listing("nodes").items if one.name == name), None)
+        node = next((item for item in deployment.listing("nodes").items if item.name == name), None)
         return None if node is None else [(field, node.values.get(field)) for field in fields]
 
     return runs
@@ -193,10 +196,10 @@ def _row(name: str, looks: Sequence[Look], edges: Sequence[int]) -> Row:
 
 
 def _state(at: At, issuer: str) -> str:
-    return next((state_at(one) for one in at.standings if one.issuer == issuer), "silent")
+    return next((state_at(standing) for standing in at.standings if standing.issuer == issuer), "silent")
 
 
-def _pieces(shown: Sequence[_One], edges: Sequence[int], told: Callable[[_One], tuple[str, str, str]]) -> tuple[Piece, ...]:
+def _pieces(shown: Sequence[_Shown], edges: Sequence[int], told: Callable[[_Shown], tuple[str, str, str]]) -> tuple[Piece, ...]:
     """Merge equal adjacent columns into segments, labelled where the label fits."""
     found: list[Piece] = []
     begin = 0
@@ -226,7 +229,7 @@ _KINDS = {"whole": "change", "roll": "rolling", "together": "at once", "validate
 
 def _heads(path: Path, edges: Sequence[int]) -> list[Heading]:
     words = ["now", *(str(number) for number, _ in enumerate(path.stages, 1)), "after"]
-    kinds = ["", *(_KINDS[one.kind] for one in path.stages), ""]
+    kinds = ["", *(_KINDS[stage.kind] for stage in path.stages), ""]
     found = []
     always, roomy = _ROOM["word"]
     for word, kind, left, right in zip(words, kinds, edges[:-1], edges[1:], strict=True):

@@ -103,8 +103,8 @@ class Search:
                 continue
             away = moved_to(point, action.old, None)
             self._seen(away)
-            for one in action.inside:
-                away = self._along(away, one)
+            for nested in action.inside:
+                away = self._along(away, nested)
             point = self.after(moved_to(away, None, action.old), action)
             self._seen(point)
         found, self.works.watched = frozenset(self.works.watched), None
@@ -123,10 +123,10 @@ class Search:
         """Complete a route greedily, once the search has reached its limit."""
         actions = list(actions_back(came, point))
         while not self.is_goal(point):
-            onward = [one for one in self._onward(point, Freedom()) if one[0].whole or one[0].many]
+            onward = [candidate for candidate in self._onward(point, Freedom()) if candidate[0].whole or candidate[0].many]
             if not onward:
                 return Route(actions=None, cost=Cost(), best=False, broken=tuple(self.broken.items()))
-            action, point, spent = min(onward, key=lambda one: (one[2].below / one[2].steps, one[2]))
+            action, point, spent = min(onward, key=lambda candidate: (candidate[2].below / candidate[2].steps, candidate[2]))
             actions.append(action)
             cost = cost.plus(spent)
         return Route(actions=tuple(actions), cost=cost, best=False, broken=tuple(self.broken.items()))
@@ -175,7 +175,7 @@ class Search:
                 yield from ((number, at) for at in range(done + 1, len(unit.stations) + 1))
 
     def _wholes(self, point: Point, freedom: Freedom) -> Iterable[tuple[Action, Point, Cost]]:
-        chosen: list[tuple[tuple[int, int], ...]] = [(one,) for one in self._changes(point)]
+        chosen: list[tuple[tuple[int, int], ...]] = [(change,) for change in self._changes(point)]
         if freedom.joint:
             onward: dict[int, list[tuple[int, int]]] = {}
             for ((number, at),) in chosen:
@@ -197,15 +197,19 @@ class Search:
         out = self._seen(away)
         if out.broken:
             return
-        inside = [(one, after, spent) for one, after, spent in self._wholes(away, Freedom()) if one.whole]
+        inside = [(nested, after, spent) for nested, after, spent in self._wholes(away, Freedom()) if nested.whole]
         for rolls in self._settings(away):
             found = list(self._rolls(away, rolls))[:1]
             inside += found
-        for one, after, spent in inside:
+        for nested, after, spent in inside:
             back = self.after(moved_to(after, None, action.old), action)
             seen = self._seen(back)
             if not seen.broken:
-                yield action._replace(inside=(one,)), back, spent.plus(Cost(int(bool(out.in_the_way)) + int(bool(seen.in_the_way)), 1, 2))
+                yield (
+                    action._replace(inside=(nested,)),
+                    back,
+                    spent.plus(Cost(int(bool(out.in_the_way)) + int(bool(seen.in_the_way)), 1, 2)),
+                )
 
     def _settings(self, point: Point) -> Iterable[Action]:
         """Yield each setting on all nodes that need it, whatever their state."""
@@ -244,17 +248,17 @@ class Search:
         if not unit.after:
             return True
         wholes = zip(self.works.whole, point.whole, strict=True)
-        if any(one.number in unit.after and at < one.aim for one, at in wholes):
+        if any(other.number in unit.after and at < other.aim for other, at in wholes):
             return False
-        before = [at for at, one in enumerate(self.works.on_nodes) if one.number in unit.after]
+        before = [at for at, node in enumerate(self.works.on_nodes) if node.number in unit.after]
         return all(state[1][at] >= self.goals[state[0]][at] for state, _ in point.nodes for at in before)
 
     def _overtaken(self, unit: Unit, point: Point, state: NodeState | None) -> bool:
         """Whether a detour is obsolete, because the work that it prepares is done."""
         if not unit.overtaken_by:
             return False
-        done = [one.number for one, at in zip(self.works.whole, point.whole, strict=True) if at]
-        done += [one.number for one, at in zip(self.works.on_nodes, state[1], strict=True) if at] if state is not None else []
+        done = [other.number for other, at in zip(self.works.whole, point.whole, strict=True) if at]
+        done += [other.number for other, at in zip(self.works.on_nodes, state[1], strict=True) if at] if state is not None else []
         return not unit.overtaken_by.isdisjoint(done)
 
     def _passes(self, state: NodeState) -> bool:
@@ -293,7 +297,11 @@ class Search:
     def _one_visit(self, old: tuple[int, ...], new: tuple[int, ...]) -> bool:
         moved = [unit for unit, before, after in zip(self.works.on_nodes, old, new, strict=True) if before != after]
         numbers = {unit.number for unit in moved}
-        if any(unit.number in one.after and after < one.aim for unit in moved for one, after in zip(self.works.on_nodes, new, strict=True)):
+        if any(
+            unit.number in other.after and after < other.aim
+            for unit in moved
+            for other, after in zip(self.works.on_nodes, new, strict=True)
+        ):
             return False
         return (len(moved) == 1 or any(unit.takes_out for unit in moved)) and all(numbers.isdisjoint(unit.overtaken_by) for unit in moved)
 
@@ -316,16 +324,16 @@ class Search:
 
     def _rolls(self, point: Point, action: Action) -> Iterable[tuple[Action, Point, Cost]]:
         records = after_work(point.records, self.moved(action), self.works)
-        each = action._replace(run_each=True, then=tuple(one._replace(run_each=True) for one in action.then))
-        for one in (action, each) if records.open and self.works.run is not None else (action,):
+        validating = action._replace(run_each=True, then=tuple(following._replace(run_each=True) for following in action.then))
+        for variant in (action, validating) if records.open and self.works.run is not None else (action,):
             at, total = point, Cost()
-            for part in one.parts:
+            for part in variant.parts:
                 spent = self._roll(at, part)
                 if spent is None:
                     break
                 at, total = self.after(at, part), total.plus(spent)
             else:
-                yield one, at, total
+                yield variant, at, total
 
     def after(self, point: Point, action: Action) -> Point:
         """Return the point that an action leads to, or one part of it."""
@@ -394,11 +402,11 @@ class Search:
         seen.append(self.works.look(whole, around | {new}, all_nodes, records))
         if action.run_each:
             seen.append(self.works.look(whole, around | {new}, all_nodes, run_of(records)))
-        for one in seen:
-            if one.broken:
-                self._tell(one, action)
+        for outcome in seen:
+            if outcome.broken:
+                self._tell(outcome, action)
                 return None
-        return Cost(sum(1 for one in seen if one.in_the_way), int(out), len(seen))
+        return Cost(sum(1 for outcome in seen if outcome.in_the_way), int(out), len(seen))
 
     def _seen(self, point: Point) -> Seen:
         return self.works.look(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)

@@ -88,9 +88,9 @@ class PathPage(NamedTuple):
 
 def path_page(path: Path) -> PathPage:
     """Describe a rollout."""
-    in_the_way = [one.requirement for at in (path.start, *(step.after for step in path.steps)) for one in at.in_the_way]
+    in_the_way = [unmet.requirement for at in (path.start, *(step.after for step in path.steps)) for unmet in at.in_the_way]
     due = deadlines(path)
-    dated = [one for deadline in due for one in deadline.then]
+    dated = [requirement for deadline in due for requirement in deadline.then]
     last = path.end.last
     dated += last.then if last is not None else ()
     return PathPage(
@@ -101,8 +101,8 @@ def path_page(path: Path) -> PathPage:
         stages=tuple(_stages(path)),
         deadlines=due,
         until=_until(path.end, path.level.word) if path.stages and path.end.met else "",
-        clauses=tuple({clause_name(one): ground_of(one) for one in (*in_the_way, *dated)}.values()),
-        blocked=tuple((ground_of(one.rule), _broken(one)) for one in path.blocked),
+        clauses=tuple({clause_name(requirement): ground_of(requirement) for requirement in (*in_the_way, *dated)}.values()),
+        blocked=tuple((ground_of(block.rule), _broken(block)) for block in path.blocked),
     )
 
 
@@ -126,12 +126,12 @@ def ranges(numbers: Sequence[int]) -> str:
     '1 to 3, 5, 7 and 8'
     """
     runs: list[list[int]] = []
-    for one in numbers:
-        if runs and one == runs[-1][-1] + 1:
-            runs[-1].append(one)
+    for number in numbers:
+        if runs and number == runs[-1][-1] + 1:
+            runs[-1].append(number)
         else:
-            runs.append([one])
-    return listed([word for one in runs for word in ([f"{one[0]} to {one[-1]}"] if len(one) > 2 else map(str, one))])
+            runs.append([number])
+    return listed([word for run in runs for word in ([f"{run[0]} to {run[-1]}"] if len(run) > 2 else map(str, run))])
 
 
 def listed(words: Sequence[str]) -> str:
@@ -144,7 +144,7 @@ def listed(words: Sequence[str]) -> str:
 
 
 def _names(items: Iterable[str]) -> str:
-    return listed([printable(one) for one in items])
+    return listed([printable(item) for item in items])
 
 
 def _notes(path: Path) -> Iterator[str]:
@@ -173,10 +173,14 @@ def _looks(path: Path) -> str:
 
 
 def _at(at: At) -> AtLines:
-    names = tuple(clause_name(one.requirement) + ("" if one.fails else " (not known)") for one in at.in_the_way)
+    names = tuple(clause_name(unmet.requirement) + ("" if unmet.fails else " (not known)") for unmet in at.in_the_way)
     last = at.last.day if at.last is not None and at.last.day is not None else ""
     return AtLines(
-        issuers=issuers_say(at.standings), state=worst_of(state_at(one) for one in at.standings), met=at.met, in_the_way=names, last=last
+        issuers=issuers_say(at.standings),
+        state=worst_of(state_at(standing) for standing in at.standings),
+        met=at.met,
+        in_the_way=names,
+        last=last,
     )
 
 
@@ -201,10 +205,10 @@ def clause_name(requirement: Requirement) -> str:
 def issuers_say(standings: Iterable[Standing]) -> tuple[tuple[str, str], ...]:
     """Describe the levels of a deployment, grouping issuers with the same level, each with its state."""
     alike: dict[tuple[str, str], list[str]] = {}
-    for one in standings:
-        if one.worst is not None and one.best is not None:
-            word = one.worst.word if one.worst == one.best else f"undecided ({one.worst.word} to {one.best.word})"
-            alike.setdefault((word, state_at(one)), []).append(one.issuer)
+    for standing in standings:
+        if standing.worst is not None and standing.best is not None:
+            word = standing.worst.word if standing.worst == standing.best else f"undecided ({standing.worst.word} to {standing.best.word})"
+            alike.setdefault((word, state_at(standing)), []).append(standing.issuer)
     found = tuple((f"{word} for {listed(names)}", state) for (word, state), names in alike.items())
     return found or (("no document applies", "silent"),)
 
@@ -228,7 +232,7 @@ def _stages(path: Path) -> Iterator[StageLines]:
                 )
             )
             before = after
-        throughout = f"throughout: {before.says}{until(before)}" if all(one.same for one in steps) else ""
+        throughout = f"throughout: {before.says}{until(before)}" if all(step.same for step in steps) else ""
         does = tuple(_does(stage))
         alone = stage.kind in ("whole", "validate") and len(does) == 1
         yield StageLines(number, stage.kind, *((does[0], ()) if alone else (_how(stage), does)), throughout, tuple(steps))
@@ -248,7 +252,7 @@ def _does(stage: Stage) -> Iterator[str]:
     for field, does, value in stage.does:
         yield work_words(field, does, value)
     if not stage.does:
-        yield from dict.fromkeys(work_words(one.field, one.does, one.new) for step in stage.steps for one in step.changes)
+        yield from dict.fromkeys(work_words(change.field, change.does, change.new) for step in stage.steps for change in step.changes)
 
 
 def work_words(field: str, does: str, value: Current) -> str:
@@ -265,16 +269,16 @@ def held_words(value: Current) -> str:
 
 def _title(step: PathStep) -> str:
     nodes = _names(step.nodes)
-    own = [one for one in step.changes if one.own]
+    own = [change for change in step.changes if change.own]
     if step.kind == "out":
         return f"{nodes} leave{'s' if len(step.nodes) == 1 else ''} the cluster"
     if step.kind == "validate":
-        kinds = [printable(one.item) for one in step.changes if one.field == RUN and one.item is not None]
+        kinds = [printable(change.item) for change in step.changes if change.field == RUN and change.item is not None]
         return f"Validate{' the changes: ' + listed(kinds) if kinds else ''}"
     told = _work(step)
     if step.kind == "back":
         return _back(step) + (f": {told}" if told else "")
-    return f"{nodes}: {told}" if nodes and not any(one.item is None for one in own) else told
+    return f"{nodes}: {told}" if nodes and not any(change.item is None for change in own) else told
 
 
 def _back(step: PathStep) -> str:
@@ -282,7 +286,7 @@ def _back(step: PathStep) -> str:
 
 
 def _work(step: PathStep) -> str:
-    return "; ".join(dict.fromkeys(_set(one, step) for one in step.changes if one.own))
+    return "; ".join(dict.fromkeys(_set(change, step) for change in step.changes if change.own))
 
 
 def _set(change: StepChange, step: PathStep) -> str:
@@ -295,13 +299,13 @@ def _beside(step: PathStep) -> Iterator[str]:
     """Describe the fields that a step resets: those that need a certain value, then the rest."""
     alike: dict[tuple[str, Value | _Absent], list[str]] = {}
     left: dict[str, None] = {}
-    for one in step.changes:
-        if one.own:
+    for change in step.changes:
+        if change.own:
             continue
-        if one.new is None:
-            left[one.field] = None
+        if change.new is None:
+            left[change.field] = None
         else:
-            alike.setdefault((one.field, one.new), []).extend([one.item] if one.item is not None else [])
+            alike.setdefault((change.field, change.new), []).extend([change.item] if change.item is not None else [])
     for (field, value), items in alike.items():
         whose = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
         yield f"set {field}{whose} to {value_words(value)}"
@@ -322,7 +326,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
         # A date on which the final state also expires is no reason to hurry.
         if number > past and (end is None or day < end):
             past = number
-            names = listed([clause_name(one) for one in then])
+            names = listed([clause_name(requirement) for requirement in then])
             why = f" ({names})" if names else ""
             said = f"complete rollout step {number + 1} by {day}: otherwise the support level drops below {path.level.word}{why}"
             found.append(Deadline(day=day, step=number + 1, said=said, then=then))
@@ -334,7 +338,7 @@ def _until(end: At, level: str) -> str:
         return ""
     if end.last.day is None:
         return f"after the last step, no end date is known for {level} support; that is no guarantee that it will last"
-    names = listed([clause_name(one) for one in end.last.then])
+    names = listed([clause_name(requirement) for requirement in end.last.then])
     return f"after the last step, the support level is {level} until {end.last.day}" + (f" ({names})" if names else "")
 
 

@@ -95,7 +95,7 @@ class Works:
         self.rules = frozenset(number for _, number in ground.by_rule)
         self.recording = CHANGE in ground.fields
         run = space.model.moves.get(RUN)
-        self.run: Value | None = next((one for one in (run.to or ()) if one is not ABSENT), None) if run is not None else None
+        self.run: Value | None = next((value for value in (run.to or ()) if value is not ABSENT), None) if run is not None else None
         self._seen: dict[object, Seen] = {}
         self._whole: dict[object, dict[str, Value | _Absent]] = {}
         self._node: dict[object, Mapping[str, Value | _Absent]] = {}
@@ -106,8 +106,8 @@ class Works:
     def take(self, units: tuple[Unit, ...]) -> None:
         """Replace the tasks, for example with a variant that has detours."""
         self.units = units
-        self.whole = [one for one in units if not one.on_nodes]
-        self.on_nodes = [one for one in units if one.on_nodes]
+        self.whole = [unit for unit in units if not unit.on_nodes]
+        self.on_nodes = [unit for unit in units if unit.on_nodes]
         self.groups = self._groups()
         self._seen.clear()
         self._whole.clear()
@@ -161,7 +161,7 @@ class Works:
             names = tuple(name for name in effects if name is not None)
             work = self.space.model.work[move.work]
             runs = run is not None and move.work == run.work
-            after = frozenset(one for other in move.after if other != field for one in numbers.get(other, ()))
+            after = frozenset(earlier for other in move.after if other != field for earlier in numbers.get(other, ()))
             yield Unit(
                 number=number,
                 field=field,
@@ -187,7 +187,7 @@ class Works:
         """Return the slots that changing a slot resets, with their chosen values or `None`."""
         move = self.space.model.moves.get(slot[0])
         resets = [] if move is None else self.space.slots_of(move.resets)
-        return {one: self.choice.get(one) for one in resets if self._resets(slot, one) and one != slot and not self._own(one)}
+        return {reset: self.choice.get(reset) for reset in resets if self._resets(slot, reset) and reset != slot and not self._own(reset)}
 
     @property
     def _asked(self) -> frozenset[str]:
@@ -211,7 +211,7 @@ class Works:
                 for (field, owner), value in {**station.get(item.name, {}), **station.get(None, {})}.items()
                 if owner == item.name
             ]
-            alike.setdefault((tuple(sorted(own.items(), key=lambda one: one[0])), tuple(work)), []).append(item.name)
+            alike.setdefault((tuple(sorted(own.items(), key=lambda pair: pair[0])), tuple(work)), []).append(item.name)
         return tuple(map(tuple, alike.values()))
 
     def effects(self, unit: Unit, station: int, name: str | None) -> Effects:
@@ -222,14 +222,14 @@ class Works:
         """Yield the effects of the completed tasks. Temporary ones come first, so that later resets override them."""
         done = [(unit, at, None) for unit, at in zip(self.whole, whole, strict=True) if at]
         done += [(unit, at, name) for unit, at in zip(self.on_nodes, own, strict=True) if at]  # type: ignore[misc]
-        for unit, at, owner in sorted(done, key=lambda one: (not one[0].passing, one[0].number)):
+        for unit, at, owner in sorted(done, key=lambda entry: (not entry[0].passing, entry[0].number)):
             yield self.effects(unit, at, owner)
 
     def _node_values(self, state: NodeState, whole: tuple[int, ...]) -> Mapping[str, Value | _Absent]:
         key = (state, whole)
         if key not in self._node:
             name = self.groups[state[0]][0]
-            item = next(one for one in self.base.listing("nodes").items if one.name == name)
+            item = next(item for item in self.base.listing("nodes").items if item.name == name)
             self._node[key] = _with(item.values, self._in_order(whole, state[1], name), name)
         return self._node[key]
 
@@ -239,8 +239,8 @@ class Works:
         found = self._seen.get(key)
         if found is None:
             numbers = self.space.in_the_way(*self._inputs(whole, present, number, records))
-            broken = tuple(one for one in numbers if one in self.rules)
-            found = self._seen[key] = Seen(tuple(one for one in numbers if one not in self.rules), broken)
+            broken = tuple(number for number in numbers if number in self.rules)
+            found = self._seen[key] = Seen(tuple(number for number in numbers if number not in self.rules), broken)
             self.judged += 1
         if self.watched is not None:
             self.watched.update(found.in_the_way)
@@ -257,7 +257,7 @@ class Works:
         listings = {name: listing for name, listing in listings_of(self.base).items() if name != "nodes"}
         for name in listings:
             items, complete = listings[name]
-            names = [one.name for one in self.base.listing(name).items]
+            names = [item.name for item in self.base.listing(name).items]
             own = (_with(values, self._on_the_whole(whole, touching), item) for item, values in zip(names, items, strict=True))
             listings[name] = (tuple(own), complete)
         if records != Records():
@@ -300,7 +300,7 @@ class Works:
         left = set(out)
         if left:
             found = listings["nodes"]
-            listings["nodes"] = found._replace(items=tuple(one for one in found.items if one.name not in left))
+            listings["nodes"] = found._replace(items=tuple(item for item in found.items if item.name not in left))
         if records != Records():
             found = listings.get("changes", Listing())
             extra = changed_items(self.recorded(records))
@@ -318,8 +318,8 @@ def changed_items(found: Iterable[tuple[str, Mapping[str, Value | _Absent]]]) ->
 
 def _with(values: Mapping[str, Value | _Absent], effects: Iterable[Effects], owner: str | None) -> Mapping[str, Value | _Absent]:
     merged = dict(values)
-    for one in effects:
-        for (field, whose), value in one.items():
+    for effect in effects:
+        for (field, whose), value in effect.items():
             if whose != owner or field in LISTINGS:
                 continue
             if value is None:

@@ -75,7 +75,7 @@ class Written(NamedTuple):
         key, value = found
         table, complete = self.root, True
         if value.kind == "table":
-            inner = {name.text: (name, one) for name, one in value.pairs}
+            inner = {name.text: (name, spot) for name, spot in value.pairs}
             if "items" not in inner or inner["items"][1].kind != "items":
                 self.refuse(
                     f"`{listing}` must be a list, or `partial: true` with `items:`",
@@ -89,19 +89,19 @@ class Written(NamedTuple):
         return List(key=key, value=value, table=table, complete=complete, entries=tuple(self._entries(listing, value)))
 
     def _entries(self, listing: str, value: Spot) -> Iterator[Entry]:
-        for number, one in enumerate(value.below, 1):
-            if one.kind != "table":
-                self.refuse(f"an item of `{listing}` must be a mapping of fields", one, "write `- name: ...`")
-            given = next((given.text for key, given in one.pairs if key.text == "name" and given.kind == "scalar"), "")
-            yield Entry(given or f"{listing.removesuffix('s')} {number}", one, bool(given))
+        for number, item in enumerate(value.below, 1):
+            if item.kind != "table":
+                self.refuse(f"an item of `{listing}` must be a mapping of fields", item, "write `- name: ...`")
+            given = next((given.text for key, given in item.pairs if key.text == "name" and given.kind == "scalar"), "")
+            yield Entry(given or f"{listing.removesuffix('s')} {number}", item, bool(given))
 
     def entry(self, listing: str, item: str) -> Entry:
         """Return the item with this name. It is an error if there is none, or more than one."""
         found_list = self.list_of(listing)
         entries = found_list.entries if found_list else ()
-        found = [one for one in entries if item_key(listing, one.name) == item_key(listing, item)]
+        found = [entry for entry in entries if item_key(listing, entry.name) == item_key(listing, item)]
         if not found:
-            names = ", ".join(f"`{one.name}`" for one in entries)
+            names = ", ".join(f"`{entry.name}`" for entry in entries)
             self.refuse(
                 f"`{item}` is not in `{listing}`",
                 found_list.value if found_list else None,
@@ -124,7 +124,7 @@ class Written(NamedTuple):
             # Plans never change third-party components, whose items may be bare names.
             if listing == THIRD_PARTY or (found := self.list_of(listing)) is None:
                 continue
-            made[listing, None] = [found.complete, *(one.name for one in found.entries)]
+            made[listing, None] = [found.complete, *(entry.name for entry in found.entries)]
             for entry in found.entries:
                 for said in fields_of(entry.spot, f"{listing}."):
                     made.setdefault((said.field, item_key(listing, entry.name)), []).append(value_of(said))

@@ -45,13 +45,13 @@ def put(written: Written, table: Spot, key: str, made: Made, after: tuple[Spot, 
         if first and pairs:
             start = pairs[0][0].start
             return [Edit(start, start, f"{entry},{turn + margin(text, start) if _opens_its_line(text, start) else ' '}")]
-        return _into_flow(text, table, [Spot("", one.start, max(one.end, two.end)) for one, two in pairs], entry)
+        return _into_flow(text, table, [Spot("", key_spot.start, max(key_spot.end, two.end)) for key_spot, two in pairs], entry)
     lead = margin(text, table.start)
     lines = in_block(key, made, quote, _indent(written))
     if first:
         return [Edit(table.start, table.start, f"{lines[0]}{turn}{lead}")]
-    one, two = after or pairs[-1]
-    return [below(text, max(one.end, two.end), [lead + line for line in lines])]
+    last_key, two = after or pairs[-1]
+    return [below(text, max(last_key.end, two.end), [lead + line for line in lines])]
 
 
 def into_group(written: Written, said: Said, fields: Mapping[str, str]) -> list[Edit]:
@@ -88,7 +88,7 @@ def taken_out(written: Written, found: List, number: int) -> list[Edit]:
         # A block scalar with `|+` ends at the start of a line; everything else ends within one.
         within = not BREAK.fullmatch(text[end - 1 : end])
         end = line_end(text, end) if within else end
-        kept = [margin(text, found.value.start) + one for one in comments(text, start, end)]
+        kept = [margin(text, found.value.start) + comment for comment in comments(text, start, end)]
         if not within:
             return [Edit(start, end, "".join(line + turn for line in kept))]
         if end == len(text):
@@ -99,13 +99,13 @@ def taken_out(written: Written, found: List, number: int) -> list[Edit]:
     lead = turn + margin(text, items[number].start)
     if number + 1 < len(items):
         start, end = items[number].start, items[number + 1].start
-        return [Edit(start, end, "".join(one + lead for one in comments(text, start, end)))]
+        return [Edit(start, end, "".join(comment + lead for comment in comments(text, start, end)))]
     start, end = items[number - 1].end if number else items[number].start, items[number].end
     comma = _comma(text, items[number]) if number == 0 else None
     if comma is not None:
         end = comma + 1
     between = comments(text, start, end)
-    return [Edit(start, end, " " + "".join(one + lead for one in between) if between else "")]
+    return [Edit(start, end, " " + "".join(comment + lead for comment in between) if between else "")]
 
 
 def emptied(written: Written, found: List) -> list[Edit]:

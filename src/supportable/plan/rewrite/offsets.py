@@ -105,22 +105,22 @@ def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
     ['# a', '# e', '# g']
     """
     end = len(text) if end is None else end
-    covered = [one for one in _scalars(spots(text)) if one.end > start and one.start < end]
+    covered = [scalar for scalar in _scalars(spots(text)) if scalar.end > start and scalar.start < end]
     found: list[str] = []
     place = start
-    for one in covered:
-        found += _comments_between(text, place, min(one.start, end))
-        place = one.end
-        if one.style in ("|", ">"):
-            found += _comments_between(text, one.start, line_end(text, one.start))
+    for scalar in covered:
+        found += _comments_between(text, place, min(scalar.start, end))
+        place = scalar.end
+        if scalar.style in ("|", ">"):
+            found += _comments_between(text, scalar.start, line_end(text, scalar.start))
     return found + _comments_between(text, place, end)
 
 
 def _scalars(spot: Spot) -> Iterator[Spot]:
     if spot.kind == "scalar":
         yield spot
-    for one in spot.below:
-        yield from _scalars(one)
+    for child in spot.below:
+        yield from _scalars(child)
 
 
 def _comments_between(text: str, start: int, end: int) -> list[str]:
@@ -172,7 +172,7 @@ def below(text: str, place: int, lines: list[str]) -> Edit:
 def edited(text: str, edits: list[Edit]) -> str:
     """Apply edits that do not overlap. Edits at the same offset keep their order."""
     parts, place = [], 0
-    for one in sorted(edits, key=lambda edit: (edit.start, edit.end)):
-        parts += [text[place : one.start], one.text]
-        place = one.end
+    for edit in sorted(edits, key=lambda edit: (edit.start, edit.end)):
+        parts += [text[place : edit.start], edit.text]
+        place = edit.end
     return "".join([*parts, text[place:]])

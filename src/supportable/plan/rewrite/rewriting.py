@@ -54,13 +54,13 @@ def rewritten(text: str, file: str, changes: Sequence[Change]) -> str:
     """
     written = opened(text, file)
     _refuse_unfit(changes)
-    wanted = {_key(one.field, one.item): one.value for one in changes if not isinstance(one.value, Act)}
+    wanted = {_key(change.field, change.item): change.value for change in changes if not isinstance(change.value, Act)}
     made = written
     # Add first and remove last: a list that never becomes empty keeps its style.
     for kind in (ADDED, None, REMOVED):
-        for one in changes:
-            if kind is (one.value if isinstance(one.value, Act) else None):
-                made = _next(made, edited(made.text, _edits(made, one, wanted)))
+        for change in changes:
+            if kind is (change.value if isinstance(change.value, Act) else None):
+                made = _next(made, edited(made.text, _edits(made, change, wanted)))
     lost = Counter(comments(text)) - Counter(comments(made.text))
     if lost or made.meaning() != _expected(written.meaning(), changes):
         written.refuse(_BY_HAND, None, "make the changes by hand")
@@ -112,20 +112,20 @@ def _key(field: str, item: str | None) -> tuple[str, str | None]:
 def _refuse_unfit(changes: Sequence[Change]) -> None:
     """Raise `UsageError` for changes that a deployment file cannot express, or that contradict each other."""
     seen: dict[tuple[str, str | None], Change] = {}
-    gone = {_key(one.field, one.item) for one in changes if one.value is REMOVED}
-    for one in changes:
-        shown = f"`{one.field}`" + (f" of `{one.item}`" if one.item is not None else "")
-        if isinstance(one.value, Act):
-            if one.field not in LISTINGS:
-                raise unknown_word(one.field, LISTINGS, "listing")
-            if not one.item or (one.value is ADDED and not one.item.isprintable()):
-                raise UsageError(f"an item of `{one.field}` needs a name", None, f"specify the item to be {one.value.value}")
+    gone = {_key(change.field, change.item) for change in changes if change.value is REMOVED}
+    for change in changes:
+        shown = f"`{change.field}`" + (f" of `{change.item}`" if change.item is not None else "")
+        if isinstance(change.value, Act):
+            if change.field not in LISTINGS:
+                raise unknown_word(change.field, LISTINGS, "listing")
+            if not change.item or (change.value is ADDED and not change.item.isprintable()):
+                raise UsageError(f"an item of `{change.field}` needs a name", None, f"specify the item to be {change.value.value}")
         else:
-            _refuse_field(one, one.value, shown)
-            if one.item is not None and (listing := FIELDS[one.field].listing) and _key(listing, one.item) in gone:
-                raise UsageError(f"{shown} is changed, but `{one.item}` is removed", None, "keep one of the two changes")
-        first = seen.setdefault(_key(one.field, one.item), one)
-        if first is not one and (isinstance(one.value, Act) or not _same(first.value, one.value)):
+            _refuse_field(change, change.value, shown)
+            if change.item is not None and (listing := FIELDS[change.field].listing) and _key(listing, change.item) in gone:
+                raise UsageError(f"{shown} is changed, but `{change.item}` is removed", None, "keep one of the two changes")
+        first = seen.setdefault(_key(change.field, change.item), change)
+        if first is not change and (isinstance(change.value, Act) or not _same(first.value, change.value)):
             raise UsageError(f"{shown} is changed twice", None, "keep one of the two changes")
 
 
@@ -146,9 +146,9 @@ def _refuse_field(change: Change, value: Value | _Absent, shown: str) -> None:
         raise UsageError(f"{shown} cannot be `{told}` in a deployment file", None, f"it takes {', '.join(field.values) or field.kind}")
 
 
-def _same(one: object, other: object) -> bool:
+def _same(first: object, other: object) -> bool:
     # Python treats 1 and `True` as equal.
-    return type(one) is type(other) and one == other
+    return type(first) is type(other) and first == other
 
 
 def _edits(written: Written, change: Change, wanted: _Wanted) -> list[Edit]:
@@ -200,7 +200,7 @@ def _group_of(written: Written, said: Said, change: Change, wanted: _Wanted) -> 
 
 def _inserting(written: Written, home: Spot, prefix: str, field: str, value: Value | _Absent) -> list[Edit]:
     """Return the edits that insert a new field: into its group, next to similar keys, or as a new group."""
-    within, table = max((one for one in tables_of(home, prefix) if field.startswith(one[0])), key=lambda one: len(one[0]))
+    within, table = max((table for table in tables_of(home, prefix) if field.startswith(table[0])), key=lambda pair: len(pair[0]))
     rest = field.removeprefix(within)
     text = literal(value, json=written.json)
     group = rest.rpartition(".")[0]
@@ -245,14 +245,14 @@ def _removing(written: Written, listing: str, item: str) -> list[Edit]:
 def _expected(old: Meaning, changes: Sequence[Change]) -> Meaning:
     """Return the meaning that the file must have after the changes."""
     made = dict(old)
-    for one in changes:
-        if not isinstance(one.value, Act):
-            made[_key(one.field, one.item)] = [one.value]
-        elif one.value is ADDED:
-            made[one.field, None] = [*made.get((one.field, None), [False]), one.item or ""]
-    for one in changes:
-        if one.value is REMOVED:
-            made = dict(_without(made, one.field, _key(one.field, one.item)[1]))
+    for change in changes:
+        if not isinstance(change.value, Act):
+            made[_key(change.field, change.item)] = [change.value]
+        elif change.value is ADDED:
+            made[change.field, None] = [*made.get((change.field, None), [False]), change.item or ""]
+    for change in changes:
+        if change.value is REMOVED:
+            made = dict(_without(made, change.field, _key(change.field, change.item)[1]))
     return made
 
 

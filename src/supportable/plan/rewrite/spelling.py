@@ -30,15 +30,15 @@ def spelled_out(text: str, file: str, changes: Sequence[Change], gone: Collectio
     cluster: {service: pacemaker}
     """
     typed: dict[Typed, dict[str, Value | _Absent]] = {}
-    for one in deployment_file.read(Evidence(file, text.encode())):
-        if isinstance(one, Observation) and one.written is not None and (one.field, one.item) not in gone:
-            typed.setdefault((one.item, one.source.line, one.written), {})[one.field] = one.value
+    for observation in deployment_file.read(Evidence(file, text.encode())):
+        if isinstance(observation, Observation) and observation.written is not None and (observation.field, observation.item) not in gone:
+            typed.setdefault((observation.item, observation.source.line, observation.written), {})[observation.field] = observation.value
     written = opened(text, file)
     edits: list[Edit] = []
     beside: list[Change] = []
     for name, item, value in _scalars(written):
         fields = typed.get((item, written.place(value).line, value.text), {})
-        if not any(_about(one, name, item, fields) for one in changes):
+        if not any(_about(change, name, item, fields) for change in changes):
             continue
         inside = {field: found for field, found in fields.items() if field == name or field.startswith(f"{name}.")}
         if inside:

@@ -76,8 +76,8 @@ def in_flow(made: Made, quote: bool) -> str:
     if isinstance(made, str):
         return made
     if isinstance(made, Mapping):
-        return "{" + ", ".join(f"{key_text(key, quote)}: {in_flow(one, quote)}" for key, one in made.items()) + "}"
-    return "[" + ", ".join(in_flow(one, quote) for one in made) + "]"
+        return "{" + ", ".join(f"{key_text(key, quote)}: {in_flow(part, quote)}" for key, part in made.items()) + "}"
+    return "[" + ", ".join(in_flow(part, quote) for part in made) + "]"
 
 
 def in_block(key: str, made: Made, quote: bool, indent: str = "  ") -> list[str]:
@@ -90,13 +90,13 @@ def in_block(key: str, made: Made, quote: bool, indent: str = "  ") -> list[str]
     if isinstance(made, str):
         return [f"{head} {made}"]
     if isinstance(made, Mapping):
-        return [head, *(indent + line for name, one in made.items() for line in in_block(name, one, quote, indent))]
-    return [head, *(indent + line for one in made if isinstance(one, Mapping) for line in block_item(one, quote, "- ", indent))]
+        return [head, *(indent + line for name, part in made.items() for line in in_block(name, part, quote, indent))]
+    return [head, *(indent + line for part in made if isinstance(part, Mapping) for line in block_item(part, quote, "- ", indent))]
 
 
 def block_item(item: Mapping[str, Made], quote: bool, dash: str, indent: str) -> list[str]:
     """Format one list item in block style. `dash` includes the spaces after it."""
-    lines = [line for name, one in item.items() for line in in_block(name, one, quote, indent)]
+    lines = [line for name, part in item.items() for line in in_block(name, part, quote, indent)]
     return [(" " * len(dash) if number else dash) + line for number, line in enumerate(lines)]
 
 
