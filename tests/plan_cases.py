@@ -43,7 +43,7 @@ STAYS = ("workload.product", "workload.release", "cluster.service", "nodes.os.re
 
 
 def deployment_for(seed: int, ground: Requirements, nodes: int | None = None, unknown: float | None = None) -> Deployment:
-    """Return the deployment of a seed, of one to six nodes unless somebody says how many; `unknown` is the share of facts nobody knows."""
+    """Return the deployment of a seed, by default with one to six nodes. `unknown` is the share of unknown facts."""
     random = Random(seed)
     product, releases, services = random.choice(list(WORKLOADS.values()))
     service = random.choice(services)

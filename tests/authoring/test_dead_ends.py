@@ -1,4 +1,4 @@
-"""Dead ends: supported deployments from which nothing leads on before their support ends."""
+"""Dead ends: supported deployments without an upgrade path when their support ends."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def packs():
 
 
 def test_what_ends_without_a_successor_is_a_dead_end_and_its_witness_shows_it(packs):
-    """The witness of a dead end is at the best tier until the day before its end and below it on that day; its clauses are in the way."""
+    """The witness of a dead end is at the best tier until its last day and below it afterwards; its clauses are unmet."""
     found = dead_ends(packs, DAY, load_model(None))
 
     assert found.flaws and found.unfinished == ()
@@ -48,7 +48,7 @@ def test_where_nothing_can_be_changed_every_end_is_a_dead_end(packs):
     assert values(free) <= values(fixed)
 
 
-def test_lint_tells_dead_ends_as_notes_with_the_deployment(capsys):
+def test_lint_reports_dead_ends_as_notes_with_the_deployment(capsys):
     """`policy lint --dead-ends` counts the values that end and names each dead end with its day; it is no error."""
     code = main(["policy", "lint", "suse-sle-lifecycle", "--dead-ends", "--notes", "--as-of", DAY])
     out = capsys.readouterr().out

@@ -1,4 +1,4 @@
-"""What is said of packs without looking at deployments one by one is what looking at every one of them says."""
+"""The static analyses of packs agree with checking every deployment."""
 
 from __future__ import annotations
 
@@ -107,7 +107,7 @@ def test_a_search_that_came_to_its_bound_says_nothing():
 @FEW
 @given(CONDITIONS, CONDITIONS)
 def test_a_clause_is_dead_or_always_alike_exactly_if_no_deployment_shows_otherwise(applies, requires):
-    """ "dead", "never holds" and "never fails" are said exactly where no deployment applies, holds or fails."""
+    """ "dead", "never holds" and "never fails" are reported exactly if no deployment applies, holds or fails."""
     kinds = {flaw.kind for flaw in clause_flaws(pack(clause("d1.a", applies, requires, "worst"))).flaws}
     pairs = [(truth(applies, deployment), truth(requires, deployment)) for deployment in EVERY]
 
@@ -155,7 +155,7 @@ def test_the_same_demand_with_two_levels_is_a_disagreement():
     assert disagreements([pack(first, same._replace(caps="worst"))]).flaws == ()
 
 
-def test_a_precedence_that_can_never_matter_is_told():
+def test_a_precedence_that_never_applies_is_reported():
     """A clause that yields to one which never applies beside it has a flaw; one that can, has none."""
     prevailing = clause("d1.a", Is(MODE, ("active-active",)), Is(BACK, (True,)), "worst")
     never = clause("d2.b", Is(MODE, ("active-passive",)), Is(BACK, (True,)), "worst", "D2", yields_to=(YieldsTo("d1.a", "supersedes", ""),))
@@ -170,7 +170,7 @@ def test_a_precedence_that_can_never_matter_is_told():
             if flaw.kind == "yields to nobody"] == ["note"]  # fmt: skip
 
 
-def test_a_tier_that_nothing_leads_to_is_told():
+def test_an_unreachable_tier_is_reported():
     """A tier without a clause is an error; one whose clauses always fail beside a worse one is a note; one that stands alone is neither."""
     low = clause("d1.low", Always(TRUE), Is(BACK, (True,)), "worst")
     masked = clause("d1.masked", Always(TRUE), All((Is(BACK, (True,)), Is(MODE, ("active-active",)))), "middle")
@@ -234,7 +234,7 @@ def test_rows_of_a_table_are_judged_as_looking_at_every_combination_says(written
         (Order("workload.release", "at_most", "2007"), Is("workload.release", ("sql-server-2012",)), []),
     ],
 )
-def test_a_range_with_a_hole_is_told_with_what_lies_in_it(low, high, hole):
+def test_a_gap_in_a_range_is_reported_with_a_value_in_it(low, high, hole):
     """Between a range and the next row that is alike nothing is left out unseen; a list of single values has no holes."""
     rows = (Row("low", (low, Is(BACK, (True,)))), Row("high", (high, Is(BACK, (True,)))))
     found = [flaw for flaw in table_flaws(Matrix("m", (low.field, BACK), rows, FALSE)) if flaw.kind == "table has a hole"]
@@ -244,8 +244,8 @@ def test_a_range_with_a_hole_is_told_with_what_lies_in_it(low, high, hole):
 
 @settings(max_examples=15)
 @given(CONDITIONS, CONDITIONS, st.sampled_from([Is(SERVICE, ("mscs",)), Not(Is(SERVICE, ("mscs",)))]))
-def test_a_value_has_no_way_out_exactly_if_no_deployment_with_it_meets_everything(first, other, scope):
-    """A cluster service is without a way out if and only if requirements can apply to it and no deployment with it meets all of them."""
+def test_a_value_is_blocked_exactly_if_no_deployment_with_it_meets_everything(first, other, scope):
+    """A cluster service is blocked if and only if requirements can apply to it and no deployment with it meets all of them."""
     clauses = [clause("d1.a", scope, first, "worst"), clause("d1.b", first, other, "worst")]
     stuck = {dict(facts).get((SERVICE, None)) for facts in ways_out([pack(*clauses)], DAY).stuck}
 
@@ -274,7 +274,7 @@ DECIDED = CONDITIONS.filter(lambda condition: all(truth(condition, deployment) i
 @settings(max_examples=25)
 @given(DECIDED, DECIDED, DECIDED, TIER, TIER)
 def test_packs_judge_otherwise_exactly_if_a_deployment_is_judged_otherwise(applies, first, other, before_caps, after_caps):
-    """`policy diff` finds a deployment that is judged otherwise if and only if there is one, and its witnesses are."""
+    """`policy diff` finds a changed verdict if and only if there is one, and its witnesses show it."""
     kept = clause("d1.kept", applies, other, "middle")
     before, after = pack(kept, clause("d1.a", applies, first, before_caps)), pack(kept, clause("d1.a", first, other, after_caps))
     found = pack_effects(before, after, DAY)

@@ -97,7 +97,7 @@ def renew(docs, old="", new="", day="2025-03-04"):
 
 @pytest.fixture
 def asked(command, vendor):
-    """Ask about the pack: exit code, and what is said of its document."""
+    """Run the command on the pack; return the exit code and the result for its document."""
 
     def ask(sources=None):
         pack = vendor.parents[1] / "care"
@@ -109,7 +109,7 @@ def asked(command, vendor):
     return ask
 
 
-def test_a_text_that_was_wrapped_linked_or_dated_anew_is_unchanged(vendor, asked):
+def test_a_rewrapped_relinked_or_redated_text_is_unchanged(vendor, asked):
     """Front matter, line breaks, links and marks of emphasis say nothing; exit code 0."""
     assert asked()[:3] == (0, "unchanged", [])
     renew(vendor, "01/02/2025", "03/04/2025")
@@ -137,8 +137,8 @@ def test_a_changed_row_names_the_clauses_that_ask_a_table(vendor, asked):
     assert asked()[:3] == (10, "changed", ["policy.systems"])
 
 
-def test_a_document_that_is_gone_is_told_with_its_new_place(vendor, asked):
-    """Where the history tells it."""
+def test_a_moved_document_is_reported_with_its_new_path(vendor, asked):
+    """The new path comes from the git history."""
     (vendor / "new").mkdir()
     git(vendor, "mv", "policy.md", "new/policy.md")
     git(vendor, "commit", "-qm", "two", day="2025-03-04")

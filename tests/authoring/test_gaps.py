@@ -62,7 +62,7 @@ def test_the_shipped_policies_leave_the_gaps_that_their_texts_leave(shipped):
     assert shipped.combinations == shipped.of and shipped.groups > 3
 
 
-def test_every_gap_is_told_once(shipped):
+def test_every_gap_is_reported_once(shipped):
     """No two gaps have the same provider, issue, kind and clauses."""
     keys = [(gap.provider, gap.issue, gap.gap.kind, gap.gap.clauses) for gap in shipped.gaps]
 
@@ -70,7 +70,7 @@ def test_every_gap_is_told_once(shipped):
 
 
 def test_a_witness_shows_its_gap_by_the_real_command(shipped, command, tmp_path):
-    """`check` takes every witness file, and `case rehearse` finds the gap again in those that a policy speaks about."""
+    """`check` accepts every witness file, and `case rehearse` finds the gap again wherever a policy applies."""
     documents = [word for document in load_pack(EXCHANGE).documents for word in ("--document", document.id)]
     for number, gap in enumerate(shipped.gaps, 1):
         file = tmp_path / f"gap-{number}.yaml"
@@ -123,7 +123,7 @@ def test_the_text_of_a_vendor_ends_its_silence(tmp_path):
     assert silent[1] is not None and dict(silent[1].witness)["cluster.service"] != "lifekeeper"
 
 
-def test_a_text_by_which_somebody_always_helps_leaves_no_gap_of_help(tmp_path):
+def test_an_unconditional_duty_to_help_leaves_no_gap_of_help(tmp_path):
     """A provider who must help in every open case is there for every issue; without that clause nobody is."""
     helping = write_pack(
         tmp_path / "a", "alpha", duty("alpha", "support-provider", "must", "help-troubleshoot", "case-open", "{present: true}")
@@ -134,7 +134,7 @@ def test_a_text_by_which_somebody_always_helps_leaves_no_gap_of_help(tmp_path):
     assert "no one troubleshoots" in [gap.gap.kind for gap in find_gaps(packs(silent)).gaps]
 
 
-def test_a_bound_that_was_hit_is_told():
+def test_reaching_the_search_limit_is_reported():
     """With fewer combinations than there are, the result is not whole and the report says how many were looked at."""
     compiled = packs()
     found = find_gaps(compiled, limit=7)
@@ -144,7 +144,7 @@ def test_a_bound_that_was_hit_is_told():
     assert json.loads(render_json(found, DAY))["looked_at"]["whole"] is False
 
 
-def test_the_witnesses_are_written_and_mistakes_are_told(command, tmp_path):
+def test_the_witnesses_are_written_and_mistakes_are_reported(command, tmp_path):
     """`--witnesses` writes one file a gap; a folder that is not there, a format or a name too many is one sentence."""
     made = command("policy", "gaps", *SMALL, "--witnesses", tmp_path, "--format", "json")
     files = sorted(path.name for path in tmp_path.iterdir())
@@ -207,7 +207,7 @@ def test_makers_of_whom_nothing_was_found_are_named():
     assert [name for name in ("InfoScale", "LifeKeeper", "EXPRESSCLUSTER", "Serviceguard", "DH2i") if name not in report] == []
 
 
-def test_makers_without_a_text_on_cases_are_said_to_have_published_none(tmp_path):
+def test_vendors_without_a_case_policy_are_listed(tmp_path):
     """A duty of its own in any pack takes a maker off the list."""
     makers = silent_makers(shipped_packs())
     report = render(find_gaps([]), shipped_packs(), DAY, 400, makers=makers)

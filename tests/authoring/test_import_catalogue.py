@@ -1,4 +1,4 @@
-"""Catalogues: what a list says is what the pack judges, an almost right part is not accepted, and mistakes are told with their place."""
+"""Catalogues: the pack matches the list, near matches are refused, and mistakes are reported with their location."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ def is_listed(row: dict[str, str], part: dict[str, str]) -> bool:
 @settings(max_examples=25)
 @given(st.lists(ROWS, min_size=1, max_size=4), st.lists(PARTS, min_size=1, max_size=3))
 def test_a_part_is_listed_exactly_if_a_row_lists_it(tmp_path_factory, rows, parts):
-    """The verdict is full if each array stands in a row that counts on this day, else what the list says; a server is not asked about."""
+    """The verdict is full if every array is in a current row, otherwise the list's own level; servers are ignored."""
     pack = imported(tmp_path_factory.mktemp("catalogue"), rows)
     observations = [
         Observation(f"components.{field}", value, SOURCE, f"part {number}")
@@ -129,8 +129,8 @@ def test_a_near_miss_is_shown_and_not_accepted(tmp_path, command):
     found = json.loads(command("check", tmp_path / "deployment.yaml", *options, "--format", "json").stdout)
 
     assert told.returncode == 10
-    row = "row A-3 of the table contoso-interoperability.rows asks that components.model is Array 3000; it is array 3000 (array 2)"
-    assert f"near, not accepted: {row}" in " ".join(told.stdout.split())
+    row = "row A-3 of the table contoso-interoperability.rows requires that components.model is Array 3000; it is array 3000 (array 2)"
+    assert f"closest match: {row}" in " ".join(told.stdout.split())
     rows = found["verdicts"][0]["findings"][0]["near_rows"]
     assert [(row["row"], row["field"], row["item"]) for row in rows] == [("A-3", "components.model", "array 2")]
 
@@ -151,7 +151,7 @@ def test_a_near_miss_is_shown_and_not_accepted(tmp_path, command):
         ({"components.driver: Driver": "components.driver: Maker"}, "`Contoso` is not a version"),
     ],
 )
-def test_a_mistake_is_told_with_its_place_and_nothing_is_written(tmp_path, change, expected):
+def test_a_mistake_is_reported_with_its_location_and_nothing_is_written(tmp_path, change, expected):
     """Whatever is wrong with mapping or rows is one sentence with file and line and a hint; no pack appears."""
     text = (SAMPLE / "mapping.yaml").read_text()
     for old, new in change.items():

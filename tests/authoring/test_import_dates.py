@@ -82,12 +82,12 @@ def test_a_pack_made_of_any_shape_judges_the_last_day_and_the_next(command, sour
         [{"matrix": "endoflife-msexchange.releases", "row": "2016", "until": "2025-10-14", "item": None}]
     ]
     text = command("check", deployment, "--pack", pack, "--as-of", "2025-10-15", "--full").stdout
-    assert "row 2016 of the table endoflife-msexchange.releases ended on 2025-10-14" in " ".join(text.split())
+    assert "row 2016 of the table endoflife-msexchange.releases ended on 14 October 2025" in " ".join(text.split())
     assert command("policy", "lint", pack).returncode == 0
     assert command("policy", "mutate", pack).returncode == 0
 
 
-def test_a_newer_pack_takes_the_place_of_the_one_that_ships(command, sources):
+def test_a_newer_pack_replaces_the_built_in_one(command, sources):
     """An end that was moved counts as soon as a pack of the same folder name says so; under another name the older one still judges."""
     deployment = sources / "deployment.yaml"
     deployment.write_text(DEPLOYMENT)
@@ -101,7 +101,7 @@ def test_a_newer_pack_takes_the_place_of_the_one_that_ships(command, sources):
     assert levels == ["full", "unsupported"]
 
 
-def test_what_has_no_name_or_no_day_is_told_and_left_out(command, sources):
+def test_unknown_and_undated_releases_are_reported_and_skipped(command, sources):
     """A release without a value of ours, or without a day, is listed with its line and is in no row."""
     run = command("policy", "import-dates", sources / "file.md", "-o", sources / "pack")
 
@@ -125,8 +125,8 @@ def test_what_has_no_name_or_no_day_is_told_and_left_out(command, sources):
         ("releases:", "cycles:", "there are no releases"),
     ],
 )
-def test_a_mistake_is_told_with_its_line_and_nothing_is_written(command, tmp_path, old, new, message):
-    """Whatever is wrong with a file is told in one sentence with its place; there is no folder afterwards, whole or in part."""
+def test_a_mistake_is_reported_with_its_line_and_nothing_is_written(command, tmp_path, old, new, message):
+    """Each error is one sentence with its location, and no folder is left behind."""
     assert old in FILE
     (tmp_path / "bad.md").write_text(FILE.replace(old, new, 1))
     run = command("policy", "import-dates", tmp_path / "bad.md", "-o", tmp_path / "pack")
@@ -136,7 +136,7 @@ def test_a_mistake_is_told_with_its_line_and_nothing_is_written(command, tmp_pat
     assert sorted(path.name for path in tmp_path.iterdir()) == ["bad.md"]
 
 
-def test_all_mistakes_of_all_files_are_told_at_once(command, tmp_path):
+def test_all_mistakes_of_all_files_are_reported_at_once(command, tmp_path):
     """Two mistakes in one file and one in another are three sentences."""
     (tmp_path / "one.md").write_text(FILE.replace("eol: 2025-10-14", "eol: soon").replace("eol: false", "eool: false"))
     (tmp_path / "two.md").write_text(FILE.replace("/msexchange", "/cpython"))
@@ -206,7 +206,7 @@ def test_the_packs_that_ship_are_what_the_importer_makes(shared, name, pack):
     ],
 )
 def test_a_linux_cluster_is_judged_by_the_life_cycle_of_its_release(command, tmp_path, system, day, expected):
-    """A release past its end is told with its row; a service pack that nobody read leaves the verdict open unless all of them are over."""
+    """An expired release is reported with its row; an unknown service pack leaves the verdict open unless all have expired."""
     (tmp_path / "cluster.yaml").write_text(f"nodes: [{{name: A, os: {{{system}}}}}, {{name: B, os: {{{system}}}}}]\n")
     documents = ("--document", "endoflife-rhel", "--document", "endoflife-sles")
     run = command("check", tmp_path / "cluster.yaml", *documents, "--as-of", day, "--format", "json")

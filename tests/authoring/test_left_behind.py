@@ -41,7 +41,7 @@ def test_a_release_in_support_that_no_table_names_is_an_error_in_a_pack_that_shi
     assert found([cycles, systems("rhel-8", "rhel-9", unlisted=FALSE)]) == {}
 
 
-def test_what_was_looked_for_and_not_found_is_no_flaw():
+def test_a_recorded_search_is_no_flaw():
     """It excuses the release and the clause that it names, and no other release."""
     sought = LookedFor("a newer copy", DAY, ((SYSTEM, Is(SYSTEM, ("rhel-10",))),), ("on-system",))
     cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
@@ -61,7 +61,7 @@ def test_a_release_past_its_end_need_not_be_named():
 
 @pytest.mark.parametrize("by", ["address", "file"])
 def test_a_document_of_which_another_pack_has_a_newer_revision_is_an_error(by):
-    """The older citation is told, whether the two name one address or one file in public; within one pack both may stand."""
+    """The older citation is reported, whether both name the same address or the same file; one pack may cite both."""
     address = "https://www.vendor.example/en-us/policy/"
     old = document("DOC1", revision="2020-01-02", address=address)
     new = document("DOC1", revision="2020-01-02; the text of 2025-03-04 says the same", address="https://vendor.example/policy")

@@ -76,7 +76,7 @@ def test_an_end_is_known_from_the_oldest_commit_that_has_it(file, tmp_path):
     assert set(published(tmp_path / "pack").values()) == {None}, "a day that is named goes before the history"
 
 
-def test_a_history_that_is_cut_off_is_said_to_be(file, tmp_path):
+def test_a_shallow_history_is_reported(file, tmp_path):
     """The days are those of the oldest commit that the clone has."""
     git(tmp_path, "clone", "-q", "--depth", "1", f"file://{file.parents[1]}", "shallow")
 

@@ -24,7 +24,7 @@ GUIDE = (ROOT / "docs" / "authoring.md").read_text(encoding="utf-8")
 
 @pytest.fixture
 def run(capsys, monkeypatch, tmp_path):
-    """Run the command in this process, in an empty folder: `run("policy", "list")` -> exit code, output, complaints."""
+    """Run the command in this process, in an empty folder; return the exit code, standard output and standard error."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("COLUMNS", "80")
 
@@ -125,7 +125,7 @@ def test_the_guide_followed_word_for_word_gives_a_pack_that_judges(run):
     ],
 )
 def test_what_cannot_be_started_is_one_sentence_and_nothing_is_written(run, tmp_path, arguments, content, part):
-    """Whatever is wrong with the text, the folder or an option is told in one sentence, and no file is there that was not before."""
+    """Any error in the text, the folder or an option is one sentence, and no file is created."""
     Path("there").mkdir()
     Path("there/kept").write_text("kept")
     if content is not None:
@@ -137,8 +137,8 @@ def test_what_cannot_be_started_is_one_sentence_and_nothing_is_written(run, tmp_
     assert sorted(path.name for path in tmp_path.rglob("*")) == before
 
 
-def test_lint_tells_each_flaw_with_its_place_and_a_deployment_that_shows_it(run, tmp_path):
-    """A dead clause is an error with its place, a row that contradicts comes with a deployment file that `check` takes."""
+def test_lint_reports_each_flaw_with_its_location_and_a_witness(run, tmp_path):
+    """A dead clause is an error with its location; a contradicting row comes with a deployment file that `check` accepts."""
     pack = write_pack(tmp_path, "alpha")
     (pack / "matrices").mkdir()
     (pack / "matrices" / "m.yaml").write_text(
@@ -189,8 +189,8 @@ def test_the_packs_that_ship_have_no_flaw(run):
     assert deep[0] == 0 and "suse, all documents together, on 2026-11-25: 0 problems" in deep[1], deep[1]
 
 
-def test_a_release_without_a_way_out_is_told_with_the_clause_in_the_way(run):
-    """On a day after its end of support no deployment of a release is fully supported, and the life-cycle clause stands in the way."""
+def test_a_blocked_release_is_reported_with_the_blocking_clause(run):
+    """After its end of support no deployment of a release is fully supported, and the life-cycle clause blocks it."""
     said = run("policy", "lint", "microsoft-lifecycle", "--deep", "--notes", "--as-of", "2026-11-25")[1]
     text = " ".join(said.split())
 
@@ -203,7 +203,7 @@ def test_a_release_without_a_way_out_is_told_with_the_clause_in_the_way(run):
     assert "subscription-edition" not in "".join(values for values, _ in told)
 
 
-def test_a_change_is_told_in_words_and_by_a_deployment(run, tmp_path):
+def test_a_change_is_described_and_shown_by_a_deployment(run, tmp_path):
     """`policy diff` names what was added and changed, and its witness gets the level before and after that it says."""
     old = follow_the_guide(run)
     subprocess.run([program("git"), "init", "-q", "."], check=True)
@@ -223,8 +223,8 @@ def test_a_change_is_told_in_words_and_by_a_deployment(run, tmp_path):
     assert "did you mean `json`" in run("policy", "diff", old, old, "--format", "jsn")[2]
 
 
-def test_a_change_of_words_judges_nobody_otherwise(run):
-    """A clause that is only told otherwise changes no verdict, and the answer says how that is known."""
+def test_a_change_of_wording_changes_no_verdict(run):
+    """A reworded clause changes no verdict, and the report says how that is known."""
     old = follow_the_guide(run)
     new = follow_the_guide(run, "newer")
     file = new / "clauses" / "agreement-2026.yaml"

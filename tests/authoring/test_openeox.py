@@ -1,4 +1,4 @@
-"""OpenEoX Core documents: what is written is read again, and what is wrong with one is told."""
+"""OpenEoX Core documents: exports can be imported again, and errors are reported."""
 
 from __future__ import annotations
 
@@ -85,8 +85,8 @@ def test_what_is_written_is_read_again_and_judges_as_the_rows_say(life):
         ("end_of_lief", "tba", "unknown key `end_of_lief`"),
     ],
 )
-def test_what_is_wrong_with_a_document_is_told(key, value, message):
-    """Whatever is wrong with a document is said, and it gives no row that could be used."""
+def test_an_invalid_document_is_reported(key, value, message):
+    """Every error in a document is reported, and it gives no usable row."""
     said = {name: text for name, text in (RIGHT | {key: value}).items() if text is not None}
     _, problems = read(json.dumps(said), "rhel@7")
 
@@ -105,7 +105,7 @@ def test_what_is_wrong_with_a_document_is_told(key, value, message):
         ({"$schema": EARLIER_SCHEMA}, ""),
     ],
 )
-def test_moments_stand_in_the_order_that_the_standard_asks_for(said, message):
+def test_timestamps_must_be_in_the_order_of_the_standard(said, message):
     """Tests 7.1.1 and 7.1.3 of the standard: by moments, not by the days as written, and without what is still to be announced."""
     life, problems = read(json.dumps(RIGHT | said), "rhel@7")
 

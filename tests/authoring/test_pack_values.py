@@ -13,7 +13,7 @@ from supportable.authoring.pack_values import render_html, render_json
 
 
 @pytest.mark.parametrize("pack", shipped_packs(), ids=lambda pack: pack.id)
-def test_every_clause_and_every_row_is_there(pack):
+def test_every_clause_and_every_row_is_included(pack):
     """Nothing of a pack is left out, each row has a cell for each column, and JSON can hold all of it."""
     values = json.loads(render_json([pack]))["packs"][0]
 

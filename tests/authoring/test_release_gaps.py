@@ -35,7 +35,7 @@ def test_a_release_in_support_that_no_clause_on_a_subject_names_is_a_note():
     assert "covers RHEL 10," in found.message
 
 
-def test_nothing_is_said_where_all_are_named_or_a_release_has_no_life_cycle():
+def test_nothing_is_reported_if_all_are_named_or_a_release_has_no_life_cycle():
     """A release that no life cycle names, and one that another clause on the same subject has, are no gap."""
     assert list(release_gaps([life_cycle(*RELEASES), policy(*RELEASES)])) == []
     assert list(release_gaps([life_cycle("rhel-8"), policy("rhel-8")])) == []

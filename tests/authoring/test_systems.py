@@ -89,7 +89,7 @@ def test_the_command_shows_every_system_and_succeeds_as_shipped(command, found):
     ("status", "looked_for", "well"),
     [("not-covered", (), False), ("not-covered", ("a list",), True), ("open", (), True), ("limited", (), True)],
 )
-def test_only_a_system_that_nothing_covers_and_nobody_looked_into_is_a_failure(found, monkeypatch, status, looked_for, well):
+def test_only_an_uncovered_system_without_a_recorded_search_is_a_failure(found, monkeypatch, status, looked_for, well):
     """The first line says so, too."""
     outcome = found["RHEL 7 High Availability"]
     changed = outcome._replace(answer=outcome.answer._replace(status=status, looked_for=looked_for))
@@ -99,7 +99,7 @@ def test_only_a_system_that_nothing_covers_and_nobody_looked_into_is_a_failure(f
     assert (whole, "no recorded search" not in text) == (well, well)
 
 
-def test_every_mistake_in_a_list_of_systems_is_told_at_once():
+def test_every_mistake_in_a_list_of_systems_is_reported_at_once():
     """An unknown key, a day that is none, a fact that is none and a name that is used twice are named with their places."""
     problems = Problems()
     tree, _ = read_marked(

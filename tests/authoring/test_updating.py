@@ -53,7 +53,7 @@ def told(command, tmp_path):
 
 
 def end_of_rhel_9(told):
-    """What is said of the end of RHEL 9."""
+    """The reported end of support of RHEL 9."""
     return next(line for line in told("ask", "RHEL 9 HA cluster on physical machines")[1].splitlines() if "in support until" in line)
 
 
@@ -77,7 +77,7 @@ def test_a_newer_pack_counts_as_soon_as_it_was_brought(release, told, tmp_path, 
 
 
 def test_a_pack_that_this_version_does_not_understand_is_refused_and_nothing_changes(release, told, tmp_path):
-    """One sentence names the pack and what is unknown in it, and the hint the way out; the other pack is not taken either."""
+    """One sentence names the pack and what is unknown in it, and the hint gives the fix; the other pack is not installed either."""
     revise(release / "supportable" / "packs" / OTHER, NEWER)
     change(release / "supportable" / "packs" / OTHER, "nodes.os.service_pack", "nodes.os.moon_phase")
     code, text = told("policy", "update", release)
@@ -108,7 +108,7 @@ def test_an_older_program_says_that_a_pack_is_newer_than_itself(release, command
 
 
 def test_a_program_that_was_upgraded_uses_its_own_newer_packs(release):
-    """What was brought counts only while it is newer than what ships, and never beside a pack of the same name that somebody names."""
+    """An update is used only while it is newer than the built-in pack, and never alongside a named pack with the same name."""
     folder = release / "supportable" / "packs"
     assert updated_packs(folder) == (folder / NAME,)
     assert updated_packs(folder, [folder / NAME]) == ()

@@ -1,4 +1,4 @@
-"""`upkeep.yaml`: every mistake is told with its place, and what ships is without one."""
+"""`upkeep.yaml`: every mistake is reported with its location, and the built-in files have none."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ looked_for:
 """
 
 
-def test_every_mistake_is_told_at_once():
+def test_every_mistake_is_reported_at_once():
     """Names that the pack does not have, and texts that are no repository, path, commit, day or field."""
     problems = Problems()
     tree, _ = read_marked(WRONG, "upkeep.yaml")
@@ -30,14 +30,14 @@ def test_every_mistake_is_told_at_once():
 
 
 def test_the_upkeep_that_ships_is_right():
-    """Every file loads, and what an address says already is not said again."""
+    """Every file loads, and none repeats what an address already gives."""
     for pack in shipped_packs():
         upkeep = load_upkeep(SHIPPED / pack.id, pack)
         plain = [kept.document for kept in upkeep.kept_in if not kept.branch and not kept.parts]
         assert [name for name in plain if "github.com" in pack.document(name).address] == []
 
 
-def test_an_address_on_github_says_where_the_text_is_kept():
+def test_a_github_address_gives_the_source_of_the_text():
     """Repository, commit and path are read from it."""
     pack = next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters")
     kept = kept_where(pack.document("KB2681562"), load_upkeep(SHIPPED / pack.id, pack))

@@ -1,4 +1,4 @@
-"""Plans as advice, over systems drawn from the catalogue: they last, change only what is wrong, and count on what is ordinary."""
+"""Plans for systems drawn from the catalogue: they last, change only what is wrong, and assume usual values."""
 
 from __future__ import annotations
 
@@ -98,7 +98,7 @@ def test_a_plan_lasts_as_long_as_was_asked_or_nothing_lasts_longer(planned):
 
 
 def test_a_plan_changes_what_a_clause_needs_changed_and_looks_at_nothing(planned):
-    """Every change of a known fact has a clause that is in the way without it; what is open is asked, and no step hopes for a value."""
+    """Every change of a known fact is required by a clause; open facts become questions, and no step guesses a value."""
     changes = 0
     for seed in range(SYSTEMS):
         for way in planned(seed).plan.ways:
@@ -110,8 +110,8 @@ def test_a_plan_changes_what_a_clause_needs_changed_and_looks_at_nothing(planned
     assert changes > SYSTEMS // 2
 
 
-def test_what_nobody_said_is_ordinary_after_a_plan(planned):
-    """A fact that nobody gave and no step brings anywhere has a value of the table of ordinary facts, or is as the documents ask."""
+def test_missing_facts_have_usual_values_after_a_plan(planned):
+    """A fact that is neither stated nor set by a step has a default value, or one that the documents require."""
     counted = 0
     for seed in range(SYSTEMS):
         for way in planned(seed).plan.ways:
@@ -134,7 +134,7 @@ def test_the_text_of_a_plan_is_one_screen(planned):
         assert bool(steps) is bool(planned(seed).plan.ways) and all(number < 8 for number in steps), drawn(seed)
 
 
-def test_a_mended_system_is_at_the_level(planned):
+def test_a_fixed_system_is_at_the_level(planned):
     """After all its steps nothing fails by known facts: the answer is supported, or it hangs on a question."""
     for seed in range(SYSTEMS):
         made = planned(seed)
@@ -146,7 +146,7 @@ def test_a_mended_system_is_at_the_level(planned):
 
 @pytest.fixture
 def advised(tmp_path):
-    """What is said of two nodes alike."""
+    """The plan summary for two identical nodes."""
 
     def said(workload: str, system: str, *, cluster: str = "WSFC", node: str = "virtual: false", day: str = DAY):
         nodes = ", ".join(f"{{name: {name}, os: {system}, {node}}}" for name in "ab")
@@ -201,7 +201,7 @@ def test_what_fails_today_does_not_wait_for_a_migration_that_has_time(advised):
     assert later.title.startswith("By 12 October 2027")
 
 
-def test_nobody_migrates_onto_a_system_that_ends_within_a_year(advised):
+def test_no_plan_migrates_to_a_system_that_ends_within_a_year(advised):
     """Product and system are replaced in one move, and each has its offer with what it covers."""
     said = advised("{product: SQL Server 2016 SP3, topology: FCI}", "Windows Server 2016")
     assert titles(said) == [["Build a new cluster on Windows Server 2025 to replace a and b", "Migrate to SQL Server 2022"]]
@@ -250,7 +250,7 @@ def said_for(folder, facts: str):
 
 
 def test_a_single_machine_is_not_replaced_by_a_cluster(tmp_path):
-    """No step speaks of a cluster or of nodes."""
+    """No step mentions a cluster or nodes."""
     said = said_for(tmp_path, "workload: SQL Server 2014\nnodes: [{name: a, os: Windows Server 2012 R2}]\n")
     steps = [step for phase in said.phases for step in phase.steps]
     assert steps[0].title == "Build a new machine on Windows Server 2025 to replace a"

@@ -1,4 +1,4 @@
-"""Sixteen ordinary clusters, whose plans were checked step by step against the documents that the steps cite."""
+"""Sixteen typical clusters, whose plans were checked step by step against the documents that the steps cite."""
 
 from __future__ import annotations
 
@@ -112,7 +112,7 @@ def test_the_steps_are_those_that_were_checked(command, name):
         ("hyper-v-2016-s2d", "nodes.os.release=2019", "Upgrade hv1, hv2, hv3 and hv4 to Windows Server 2019"),
     ],
 )
-def test_what_is_wanted_is_read_for_the_product_that_is_there(command, name, want, title):
+def test_wanted_values_are_parsed_for_the_installed_product(command, name, want, title):
     """A bare number is a release of that product, also where it is one of another product, too."""
     assert steps_of(command, name, "--want", want)[-1][1]["title"] == title
 

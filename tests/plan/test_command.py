@@ -1,4 +1,4 @@
-"""`supportable plan` as a user meets it: stories kept whole, what it refuses, and what it says where there is nothing to do or no way."""
+"""`supportable plan` from the user's side: whole outputs, refused input, and the cases with no change or no plan."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ def test_a_goal_that_is_met_is_one_sentence_and_no_step(capsys):
         (["--cost", "nowhere.yaml"], "`nowhere.yaml` cannot be read"),
     ],
 )
-def test_a_wish_that_cannot_be_is_one_sentence_with_a_hint(capsys, arguments, message):
+def test_an_invalid_option_is_one_sentence_with_a_hint(capsys, arguments, message):
     """What the user asks for is refused in one sentence that names it, and a hint."""
     code, out, complaint = asked(capsys, FENCING, *DATES, *arguments)
 
@@ -85,8 +85,8 @@ def test_a_wish_that_cannot_be_is_one_sentence_with_a_hint(capsys, arguments, me
     assert complaint.splitlines()[1].startswith("hint: ")
 
 
-def test_every_problem_of_a_cost_file_is_told_with_its_place(capsys, tmp_path):
-    """An unknown field, an unknown kind of work and a price that is none are told at once, each with file, line and column."""
+def test_every_problem_of_a_cost_file_is_reported_with_its_location(capsys, tmp_path):
+    """An unknown field, an unknown kind of work and an invalid price are reported at once, each with file, line and column."""
     cost = tmp_path / "cost.yaml"
     cost.write_text(
         "model: ours\nwork: {upgrade: {says: x, effort: many}}\n"
@@ -134,7 +134,7 @@ def test_what_the_days_leave_open_is_asked_and_no_contradiction(capsys):
 
 
 @pytest.mark.parametrize("wish", [[], ["--want", "cluster.quorum_devices=1"]])
-def test_where_no_document_says_anything_nothing_is_planned(capsys, tmp_path, wish):
+def test_nothing_is_planned_if_no_document_applies(capsys, tmp_path, wish):
     """A deployment is not changed for the sake of being spoken about, whatever else is wanted; the exit code says so."""
     bundle = tmp_path / "deployment.yaml"
     bundle.write_text(
@@ -151,7 +151,7 @@ def test_where_no_document_says_anything_nothing_is_planned(capsys, tmp_path, wi
 THIN = "deployment: thin\ncluster: {service: pacemaker, fencing_enabled: false}\nnodes: [{name: a}, {name: b}]\n"
 
 
-def test_where_nobody_knows_the_system_that_is_found_out_first(capsys, tmp_path):
+def test_an_unknown_operating_system_is_asked_for_first(capsys, tmp_path):
     """A plan counts on no operating system: it asks for it, and says that it is no plan; with it, it plans whatever workload runs there."""
     (tmp_path / "thin.yaml").write_text(THIN)
     code, out, _ = asked(capsys, tmp_path, *DATES)
@@ -187,7 +187,7 @@ def test_no_plan_leads_to_what_is_released_later(capsys):
 
 
 def test_what_the_user_allows_is_the_reason_where_it_leaves_no_other_value(capsys):
-    """A field that may keep only the value that it has is told as the user's wish, and not as something that is not released yet."""
+    """A field restricted to its current value is reported as the user's constraint, not as an unreleased value."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware" / "evidence"
     wish = ("--want", "workload.release=2007", "--allow", "workload.release=2003", "--as-of", "2009-11-08", "--known", "2026-11-25")
     code, out, _ = asked(capsys, story, *wish)
@@ -198,7 +198,7 @@ def test_what_the_user_allows_is_the_reason_where_it_leaves_no_other_value(capsy
 
 @pytest.mark.parametrize(("day", "pack"), [("2009-04-28", 1), ("2009-04-29", 2)])
 def test_no_plan_leads_to_a_service_pack_that_comes_later(day, pack):
-    """What work sets anew comes out with a service pack that there is on the day of the plan, on each machine."""
+    """On each machine, a reset service pack gets a value that exists on the date of the plan."""
     story = SCENARIOS / "plans" / "exchange-2003-two-nodes-to-2007"
     want = {"workload.release": ("2007",), "nodes.os.release": ("windows-server-2008",)}
     made = planned(
@@ -209,8 +209,8 @@ def test_no_plan_leads_to_a_service_pack_that_comes_later(day, pack):
     assert max(packs) <= pack and made.ways
 
 
-def test_what_is_wanted_does_not_count_as_a_policy_that_speaks():
-    """A choice that meets what is wanted and leaves no document with a say is in the way of every level."""
+def test_wanted_values_do_not_count_as_an_applicable_policy():
+    """A choice that has the wanted values but to which no document applies reaches no level."""
     packs = prepare([pack for pack in shipped_packs() if pack.issuer == "suse"], as_of=DATES[1], known=DATES[3])
     small = {"cluster.service": Known("mscs"), "workload.product": Known("other")}
     ground = Requirements([*packs, wanted({"workload.product": ("other",)})], Level.FULL)
@@ -219,8 +219,8 @@ def test_what_is_wanted_does_not_count_as_a_policy_that_speaks():
     assert planner.in_the_way_of({}) == [NOBODY_SPEAKS]
 
 
-def test_no_way_names_the_clause_and_what_holds_the_fact(capsys):
-    """What the user keeps is told as the reason, with the clause that asks for something else; the exit code says: not met."""
+def test_a_blocked_plan_names_the_clause_and_the_constraint(capsys):
+    """The kept field is given as the reason, with the clause that needs another value; the exit code is "not met"."""
     code, out, _ = asked(capsys, FENCING, *DATES, "--issuer", "red-hat", "--keep", "cluster.fencing_enabled", "--full")
 
     assert code == 10

@@ -34,8 +34,8 @@ EVIDENCE = Path(__file__).parents[1] / "scenarios" / "rhel-two-nodes-without-fen
     ],
     ids=["table", "itself", "circle", "first", "usual-value", "usual-mapping", "day", "release", "before", "days"],
 )
-def test_a_model_that_means_nothing_is_refused_with_its_place(capsys, tmp_path, text, complaint):
-    """A rule that asks a table, work that sets itself anew, and unknown names and days are one sentence with file, line and column."""
+def test_an_invalid_model_is_refused_with_its_location(capsys, tmp_path, text, complaint):
+    """A rule with a table, cyclic resets, and unknown names and dates are each one sentence with file, line and column."""
     (tmp_path / "cost.yaml").write_text(f"model: ours\n{text}\n")
     code = main(["plan", str(EVIDENCE), "--as-of", "2026-11-25", "--known", "2026-11-25", "--cost", str(tmp_path / "cost.yaml")])
 

@@ -1,4 +1,4 @@
-"""The packs of later days are those that selection gives, and only a release that somebody named gives a plan a date."""
+"""The packs of later dates match `select`, and only a stated release gives a plan a deadline."""
 
 from __future__ import annotations
 

@@ -198,7 +198,7 @@ def test_a_plan_ends_in_support_and_no_step_is_due_after_that(cases):
 
 
 def test_applying_a_plan_gives_the_status_that_it_promised(cases, tmp_path):
-    """The deployment is written as a file, the plan is applied to it, and `check` reads it anew."""
+    """The deployment is written as a file, the plan is applied to it, and `check` reads it again."""
     path = tmp_path / "cluster.yaml"
     for name, day, _, planned, known in with_steps(cases):
         path.write_text(start_file(known, (), path.name, partial=True))
@@ -224,7 +224,7 @@ def test_a_plan_asks_for_no_known_fact_and_says_where_a_document_is_lacking(case
 
 
 def test_a_release_that_ended_is_never_a_dead_end(cases):
-    """Where only life cycles are in the way, there is a plan, unless nobody knows what runs."""
+    """If only life cycles are unmet, there is a plan, unless the installed software is unknown."""
     ends = {clause.id for pack in shipped_packs() if is_life_cycle(pack) for clause in pack.clauses}
     ended = [
         case

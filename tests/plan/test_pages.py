@@ -83,7 +83,7 @@ def without_what_runs() -> Path:
 
 @lru_cache
 def renamed(name: str) -> Path:
-    """Write the deployment of three nodes anew, with hostile names, or with sixteen nodes."""
+    """Rewrite the three-node deployment with hostile names, or with sixteen nodes."""
     import tempfile
 
     tree = yaml.safe_load((STORIES / "exchange-2016-to-subscription-edition" / "evidence" / "deployment.yaml").read_text())
@@ -125,8 +125,8 @@ def bare(text: str) -> str:
 
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize("name", NAMES)
-def test_every_step_and_clause_stands_in_every_format(name, form):
-    """Each step of the plan and of the path, each clause that asks for one, stands in the way or cannot be met, is told in each format."""
+def test_every_step_and_clause_appears_in_every_format(name, form):
+    """Every format shows each step of the plan and the rollout, and each clause that requires a step, is unmet or blocks the plan."""
     seen = read_back(rendered(name, form), form).replace("`", "").lower()
     page, path = page_of(planned(name)), planned(name).path
     told = [
@@ -186,7 +186,7 @@ def test_the_json_is_valid_and_has_every_step(name):
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_the_page_stands_alone(name):
+def test_the_page_is_self_contained(name):
     """The page is well formed, has a strict policy, no script, no address and no style in an attribute, and no heading skips a level."""
     made = rendered(name, "html")
     page = Page(made)
@@ -348,7 +348,7 @@ def test_the_same_plan_gives_the_same_bytes():
 @settings(max_examples=30)
 @given(st.sets(st.integers(1, 40), min_size=1))
 def test_ranges_name_exactly_the_numbers(numbers):
-    """Numbers told as ranges are those numbers."""
+    """Formatting numbers as ranges loses and adds none."""
     told: set[int] = set()
     for part in re.split(r", | and ", ranges(sorted(numbers))):
         first, _, last = part.partition(" to ")

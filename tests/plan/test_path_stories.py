@@ -72,7 +72,7 @@ def test_exchange_2003_comes_to_2007_on_windows_server_2008_by_a_second_set_of_m
     assert path.end.last.day == "2010-10-12"
 
 
-def test_exchange_2007_leaves_veritas_by_one_change_with_what_it_sets_anew():
+def test_exchange_2007_leaves_veritas_by_one_change_with_its_resets():
     """Moving to the platform's own cluster service is one step, and the deployment is at the level after it."""
     path = story("exchange-2007-off-veritas", "2008-09-01").path
     assert path is not None
@@ -98,7 +98,7 @@ def test_exchange_2016_comes_to_subscription_edition_on_windows_server_2025():
 
 
 def test_a_cluster_of_rhel_gets_a_fencing_device_before_fencing_is_enabled():
-    """What is broken is mended first, a device before fencing is on; the release that ends later is no part of that path."""
+    """Current problems are fixed first, and a device is added before fencing is enabled; the later upgrade is not part of the rollout."""
     made = story("rhel-two-nodes-without-fencing", "2026-11-24", issuer="red-hat")
     assert made.path is not None and made.advice is not None
     assert told(made.path) == [
@@ -129,7 +129,7 @@ def test_where_nothing_that_can_be_changed_helps_there_is_no_path():
 
 
 def test_signed_drivers_are_followed_by_the_run_that_the_table_of_changes_asks_for():
-    """After the drivers changed the table of tests is in the way until a run, which ends the path."""
+    """After the drivers change, the table of tests is unmet until a validation run, which ends the rollout."""
     own = {"nodes.os.release": "windows-server-2016", "nodes.storage_drivers_signed": False}
     held = {field: Known(value) for field, value in own.items()}
     items = tuple(Item(name, held, values_of(held)) for name in ("A", "B"))

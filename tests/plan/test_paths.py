@@ -63,7 +63,7 @@ def spaces(draw):
 
 
 def in_the_way(space: SearchSpace, deployment):
-    """The requirements in the way by the reference evaluator, by pack and clause, and whether an issuer that must speak is silent."""
+    """The unmet requirements according to the reference evaluator, and whether an issuer that must apply does not."""
     found, harmless, speaks = set(), set(), False
     for compiled in space.ground.packs:
         outcomes, _ = judge_by_reference(compiled.pack, deployment)
@@ -170,7 +170,7 @@ OLD, NEW, BETWEEN = "windows-server-2012-r2", "windows-server-2022", "windows-se
 
 
 def test_where_no_order_stays_at_the_level_the_path_says_where_it_is_below_and_by_which_clause():
-    """A clause that wants one release on all nodes is in the way exactly while a node of each is in; a second set of machines avoids it."""
+    """A clause that requires one release on all nodes is unmet exactly while both are online; a second set of machines avoids that."""
     space = SearchSpace(_ground(Same("nodes.os.release")), _dag([OLD] * 3), MODEL)
     path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
 
@@ -193,7 +193,7 @@ def test_a_value_in_between_is_passed_where_only_that_stays_at_the_level():
     assert {change.new for step in path.steps for change in step.changes if change.detour} == {BETWEEN}
 
 
-def test_no_way_at_all_names_the_rule_and_the_work():
+def test_an_impossible_rollout_names_the_rule_and_the_work():
     """Where what is wanted breaks a rule whatever comes first there are no stages; the rule stands with the work that would break it."""
     rule = Rule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
     ground = _ground(Order("workload.release", "at_least", "2003"), rules=(rule,))
@@ -257,7 +257,7 @@ def dated_tables(draw):
     dated_tables(), st.sampled_from(["2007", "2019"]), st.sampled_from(["2019-01-01", *DAYS]), st.sampled_from(["2020-06-01", "2026-01-01"])
 )
 def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_finds_below(pack, release, as_of, known):
-    """A deployment at the level on a day is at it on every day until the last one told, and not on the next."""
+    """A deployment stays at the level until the reported last day, and not on the next."""
     deployment = _dag([OLD], workload_release=release)
 
     def met(day: str) -> bool:

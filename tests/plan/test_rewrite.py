@@ -236,7 +236,7 @@ def changes_of(draw, text: str) -> list[Change]:
 
 
 def changed(old: list[Observation | Listed], changes: list[Change]) -> list[Observation | Listed]:
-    """Return what would have been read, had the changes been made: said of observations, without any text."""
+    """Return the observations expected after the changes, computed without any text."""
     made = list(old)
     for change in sorted(changes, key=lambda change: (change.value is REMOVED, change.value is not ADDED)):
         listing = change.field.partition(".")[0]
@@ -322,7 +322,7 @@ def hunks(old: str, changes: list[Change]) -> list[str]:
 
 
 def test_only_the_lines_that_must_change_do():
-    """A value keeps its quotes, its blanks and its comment; a new field stands beside its like."""
+    """A value keeps its quotes, spaces and comment; a new field is inserted next to similar ones."""
     assert hunks(
         BLOCK, [Change("cluster.service", None, "veritas-cluster-server"), Change("nodes.os.release", "exn2.contoso.local", "windows-2000")]
     ) == [
@@ -339,7 +339,7 @@ def test_only_the_lines_that_must_change_do():
 
 
 def test_an_item_leaves_its_comments_and_the_others_their_names():
-    """What is said about an item stays as comments; an item without a name gets the one its number had given it."""
+    """Comments on a removed item are kept; an unnamed item gets the name that its position had given it."""
     assert hunks(BLOCK, [Change("nodes", "EXN1", REMOVED), Change("contracts", "contract 1", REMOVED)]) == [
         "-  - name: EXN1   # oldest",
         "-    os: {release: windows-server-2003, edition: enterprise}",
@@ -406,8 +406,8 @@ def test_json_stays_json_with_its_indentation():
         ("? cluster\n: service: mscs\n? hardware\n", Change("hardware.catalog_listing", None, ABSENT), "d.yaml: the changes cannot"),
     ],
 )  # fmt: skip
-def test_a_file_that_cannot_be_rewritten_is_told_with_its_place(text, change, told):
-    """One sentence says where the file stands in the way, and a second line what to do."""
+def test_a_file_that_cannot_be_rewritten_is_reported_with_its_location(text, change, told):
+    """One sentence locates the problem in the file, and a second line says what to do."""
     with pytest.raises(DeploymentFileError) as caught:
         rewritten(text, "d.yaml", [change])
 
@@ -433,7 +433,7 @@ def test_a_file_that_cannot_be_rewritten_is_told_with_its_place(text, change, to
     ],
 )
 def test_changes_that_no_file_could_say_are_refused(changes, told):
-    """A change without a field, an item or a value that a deployment file has is wrong use, told in one sentence."""
+    """A change with an invalid field, item or value is a usage error of one sentence."""
     with pytest.raises(UsageError) as caught:
         rewritten("nodes: [{name: A}]\n", "d.yaml", changes)
 
@@ -481,7 +481,7 @@ def test_saving_keeps_the_mode_and_the_link(file):
     assert sorted(path.name for path in file.parent.iterdir()) == ["d.yaml", "link.yaml"]
 
 
-def test_a_file_that_somebody_changed_meanwhile_is_not_written(file):
+def test_a_file_that_changed_meanwhile_is_not_written(file):
     """What another wrote between reading and writing stays, and one sentence says so."""
     made = rewrite(file, CHANGE)
     file.write_text("deployment: other\n")
@@ -491,7 +491,7 @@ def test_a_file_that_somebody_changed_meanwhile_is_not_written(file):
     assert file.read_text() == "deployment: other\n"
 
 
-def test_what_is_no_deployment_file_is_told_in_one_sentence(tmp_path):
+def test_another_kind_of_file_is_refused_in_one_sentence(tmp_path):
     """A file that is missing, a folder, other bytes, another format or a file with mistakes is refused before anything is written."""
     (tmp_path / "bytes").write_bytes(b"cluster: \xff")
     (tmp_path / "other").write_text("Cluster name: a\n")

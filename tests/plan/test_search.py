@@ -23,7 +23,7 @@ SEEDS = range(300)
 
 
 def resetters(space, slot):
-    """The slots whose own work sets this one anew, by the words of the cost model."""
+    """The slots whose change resets this one, according to the cost model."""
     field, owner = slot
     if field in LISTINGS or field in space.keep:
         return []
@@ -89,7 +89,7 @@ class Everything:
 
 
 def at_the_level(space, deployment):
-    """Whether the reference evaluator puts every issuer that counts at the level, and whoever must speak does."""
+    """Whether the reference evaluator puts every relevant issuer at the level, and every required issuer applies."""
     ground, ends = space.ground, {}
     for issuer in ground.issuers:
         judged = [pack.pack for pack in ground.packs if pack.pack.issuer == issuer]
@@ -113,8 +113,8 @@ def everything():
     return [Everything(space_of(seed)) for seed in SEEDS]
 
 
-def test_nothing_is_in_the_way_just_where_the_verdict_is_at_the_level(everything):
-    """After a choice, nothing is in the way exactly if the reference evaluator finds the level reached and no rule newly broken."""
+def test_nothing_is_unmet_exactly_if_the_verdict_is_at_the_level(everything):
+    """After a choice, nothing is unmet exactly if the reference evaluator finds the level reached and no rule newly broken."""
     for seed, every in enumerate(everything):
         space, broken = every.space, broken_rules(every.space, every.space.deployment)
         for _, choice, left in Random(seed).sample(every.choices, min(10, len(every.choices))):
@@ -138,7 +138,7 @@ def test_the_cheapest_choice_costs_what_trying_everything_costs(everything, way)
 
 
 def test_a_bound_never_exceeds_what_a_choice_costs(everything):
-    """What the requirements in the way cost at least, each alone and all together, is at most what any choice costs that clears them."""
+    """The lower bound for the unmet requirements, singly and together, never exceeds the cost of a choice that meets them."""
     for seed, every in enumerate(everything):
         now = every.planner.in_the_way_of({})
         for number in now:
@@ -157,7 +157,7 @@ def test_the_core_is_a_smallest_set_that_cannot_be_met_for_less(everything):
 
 @pytest.mark.parametrize("way", [others, maxsat.others], ids=["search", "maxsat"])
 def test_the_others_are_all_plans_of_the_least_cost(everything, way):
-    """The first plan and the others are all plans of the least cost that do no more than they need, told apart by their work."""
+    """The first plan and its alternatives are all the cheapest plans without unneeded work, each with distinct work."""
     for seed, every in enumerate(everything):
         if every.cheapest == NEVER:
             continue

@@ -105,7 +105,7 @@ def test_every_format_has_the_same_bytes_however_packs_are_opened(cache, story, 
 
 
 def test_where_every_pack_is_silent_the_text_says_why(cache, tmp_path):
-    """A deployment of which nobody speaks is told the same from packs that were closed."""
+    """An uncovered deployment gets the same report from packs that were not loaded."""
     file = tmp_path / "d.yaml"
     file.write_text(SILENT)
     _, late = (checking.check([file], as_of=DAYS[0], known=DAYS[1], cache=cache) for _ in range(2))
@@ -124,12 +124,12 @@ def own_pack(cache: Path, pack: Path, about=None):
 
 @pytest.fixture
 def silent(tmp_path):
-    """A deployment of which nobody speaks."""
+    """A deployment that no document covers."""
     (tmp_path / "d.yaml").write_text(SILENT)
     return read_evidence([tmp_path / "d.yaml"]).deployment
 
 
-def test_a_closed_pack_speaks_as_soon_as_its_files_do(cache, pack, silent):
+def test_a_skipped_pack_applies_as_soon_as_its_files_do(cache, pack, silent):
     """A pack that was closed is judged as changed once a file of it changes, comes or goes."""
     assert [own_pack(cache, pack, silent).skipped is None for _ in range(2)] == [True, False]
 
@@ -174,7 +174,7 @@ def test_a_pack_that_changes_while_it_is_read_is_read_again(cache, pack, monkeyp
 
 @pytest.mark.parametrize("share", [0.0, 0.3, 0.6, 0.9])
 @pytest.mark.parametrize("which", ["vendor-pack-*", "heads-*"])
-def test_a_damaged_entry_is_made_anew(cache, pack, silent, which, share):
+def test_a_damaged_entry_is_rebuilt(cache, pack, silent, which, share):
     """Cut anywhere, or empty from there on, the entries of a pack or of the heads of all give the packs that the files give."""
     whole = own_pack(cache, pack)
     own_pack(cache, pack, silent)

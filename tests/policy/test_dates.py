@@ -51,7 +51,7 @@ def test_a_row_lists_until_its_last_day_and_rules_out_from_the_next():
         assert listed(row, "2025-10-15", "2025-10-14", unlisted) is Truth.FALSE
 
 
-def test_a_row_that_nobody_knew_is_not_there():
+def test_an_unpublished_row_has_no_effect():
     """Before it was published, and from the day it was withdrawn, a row says nothing; before its first day neither."""
     row = Row("r", (Is("workload.release", ("2016",)),), True, Dates("2020-01-01", None, "2019-05-01", "2023-01-01"))
     assert listed(row, "2021-01-01", "2019-04-30") is Truth.UNKNOWN

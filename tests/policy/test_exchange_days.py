@@ -53,7 +53,7 @@ def test_an_end_is_known_from_the_oldest_revision_that_has_it():
         ("2019", "2019", "2025-06-01", 15),
     ],
 )
-def test_the_ordinary_update_is_the_latest_of_the_day(release, windows, day, update):
+def test_the_assumed_update_is_the_latest_on_the_date(release, windows, day, update):
     """Where nobody names an update, the answer takes the latest that was out on the day judged, and says so."""
     assumed = answer({"release": release}, windows, day=day).assumed
 
@@ -71,8 +71,8 @@ def test_a_life_cycle_that_is_not_published_yet_is_no_yes_and_no_end(release, wi
     assert found.status != "supported" and not any("ended" in finding.text for finding in found.findings)
 
 
-def test_paid_updates_are_told_while_they_are_sold():
-    """The way out of an ended Exchange names Extended Security Updates on the days of their periods, and on no other."""
+def test_paid_updates_are_offered_while_they_are_sold():
+    """The fix for an expired Exchange names Extended Security Updates during their periods, and on no other date."""
     fixes = [answer({"release": "2019"}, "2022", day=day).findings[0].fix or "" for day in ("2026-02-01", "2026-04-20", "2026-11-01")]
 
     assert ["Extended Security Updates" in fix for fix in fixes] == [True, False, False]

@@ -1,4 +1,4 @@
-"""Windows failover clusters, whatever runs on them: each has documents that speak of it, and none passes what all are refused."""
+"""Windows failover clusters with any application: documents cover each, and none escapes the rules for all."""
 
 from __future__ import annotations
 

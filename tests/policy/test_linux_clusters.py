@@ -1,4 +1,4 @@
-"""Clusters of RHEL and SLES: what one fact changes about an ordinary cluster, on every release at once."""
+"""RHEL and SLES clusters: the effect of changing one fact of a typical cluster, on every release."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ NODE = {
 
 
 def verdict(release: str, nodes: int = 2, node: dict[str, str] | None = None, **cluster: str) -> Verdict:
-    """Return what the vendor of the operating system says of an ordinary cluster with these facts changed."""
+    """Return the operating system vendor's verdict on a typical cluster with these facts changed."""
     system = f"os: {{release: {release}, architecture: x64, {(RHEL | SLES)[release]}}}"
     machine = ", ".join([system, *(f"{name}: {value}" for name, value in (NODE | (node or {})).items())])
     whole = ", ".join(f"{name}: {value}" for name, value in (CLUSTER | cluster).items())
@@ -53,8 +53,8 @@ def levels(found: Verdict) -> tuple[str, str]:
 
 
 @pytest.mark.parametrize("release", [*RHEL, *SLES])
-def test_an_ordinary_cluster_is_supported_on_every_release_in_support(release):
-    """The newest release is not silent: fencing, life cycle and size are judged, and an ordinary cluster passes."""
+def test_a_typical_cluster_is_supported_on_every_release_in_support(release):
+    """The newest release is covered: fencing, life cycle and size are evaluated, and a typical cluster passes."""
     assert levels(verdict(release)) == ("full", "full")
 
 

@@ -79,8 +79,8 @@ def test_a_pack_without_mistakes_loads():
         ("fails: [{", "fails: [{as_of: yesterday, ", 11, "`yesterday` is not a date"),
     ],
 )
-def test_a_mistake_is_named_with_its_place(old, new, line, part):
-    """Each mistake in a clause is told with file and line, and what to do."""
+def test_a_mistake_is_reported_with_its_location(old, new, line, part):
+    """Each mistake in a clause is reported with file, line and a hint."""
     assert old in CLAUSE
     found = [problem for problem in problems(CLAUSE.replace(old, new, 1)) if part in problem]
 
@@ -106,8 +106,8 @@ def test_an_example_that_fails_is_asked_for_where_a_table_can_rule_something_out
     assert any("has no example for fails" in message for message in found) is asked
 
 
-def test_all_mistakes_of_all_files_are_told_at_once():
-    """Mistakes in two places of one file are both told."""
+def test_all_mistakes_of_all_files_are_reported_at_once():
+    """Two mistakes in one file are both reported."""
     broken = CLAUSE.replace("kind: requirement", "kind: requirment").replace("cluster.service: mscs}\n", "cluster.servise: mscs}\n")
 
     assert len(problems(broken)) >= 2
@@ -140,7 +140,7 @@ def test_no_damage_to_a_pack_gives_anything_but_a_pack_or_problems(data):
 
 
 def test_a_folder_that_is_no_pack_is_refused(command, tmp_path):
-    """`--pack` of an empty folder is wrong use, told in one sentence."""
+    """`--pack` with an empty folder is a usage error of one sentence."""
     run = command("check", Path(__file__), "--pack", tmp_path)
 
     assert run.returncode == 2

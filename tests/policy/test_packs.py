@@ -42,7 +42,7 @@ def test_every_clause_is_cited():
 
 
 @pytest.mark.parametrize("name", sorted(name for name, field in FIELDS.items() if field.defaulted))
-def test_an_option_that_nobody_set_fails_no_clause(name):
+def test_an_unset_option_fails_no_clause(name):
     """`none` of an option says that its default is in force, which is not the value that any policy forbids."""
     unset = deployment_of("unset", {name: Absent((Source("cib.xml"),))})
     requirements = [(pack, clause) for pack, clause in CLAUSES if clause.kind == "requirement"]
@@ -61,7 +61,7 @@ def test_every_sentence_of_kb_810986_is_encoded(shared):
     assert "KB810986: 100 % of 41 sentences" in text
 
 
-def test_a_quotation_stands_in_the_document(shared):
+def test_a_quotation_is_in_the_document(shared):
     """The words that clauses quote from KB 810986 are in it, in this order."""
     text = " ".join((shared / "reference" / "KB810986.txt").read_text(encoding="utf-8", errors="replace").split())
     quoted = [clause.citation.words for _, clause in CLAUSES if clause.citation.document == "KB810986"]
@@ -70,7 +70,7 @@ def test_a_quotation_stands_in_the_document(shared):
     assert [words for words in quoted if words not in text] == []
 
 
-def test_a_sentence_that_nobody_encoded_is_seen(shared, tmp_path):
+def test_an_unencoded_sentence_is_detected(shared, tmp_path):
     """A document with one more sentence is no longer covered."""
     source = tmp_path / "KB810986.txt"
     source.write_text(

@@ -1,4 +1,4 @@
-"""Heads: a pack stays closed only where it has nothing to say, and what is told of it is the same, closed or open."""
+"""Heads: a pack is skipped only if it does not apply, and the report is the same either way."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The cases that KB 810986 speaks of come out in its own grades, all other documents asked as well."""
+"""The cases that KB 810986 describes get its own grades, with all other documents applied too."""
 
 from __future__ import annotations
 

@@ -89,8 +89,8 @@ def test_check_library_timeline_and_plan_give_one_status(run):
     valid["plan"].validate(json.loads(run("plan", "many.yaml", "--format", "json")))
 
 
-def test_every_format_tells_of_the_topic(run):
-    """A value fills its place in the sentence; the document is cited once, and so is the clause that allows a topic."""
+def test_every_format_shows_the_topic(run):
+    """A value fills its placeholder; the document is cited once, and so is the clause that allows a topic."""
     for form in ("text", "markdown", "html", "sarif", "junit"):
         assert "The cluster has 65 resource groups" in run("check", "many.yaml", "--format", form), form
     allowed = run("check", "allowed.yaml", "--full")

@@ -35,8 +35,8 @@ def old(tmp_path):
         ("Db2 on PowerHA, AIX 7.2", "not-covered"),
     ],
 )
-def test_ask_and_check_of_the_kept_file_know_the_new_product(command, tmp_path, words, status):
-    """Both give the same status; a product that no clause speaks of is not covered."""
+def test_ask_and_check_of_the_saved_file_know_the_new_product(command, tmp_path, words, status):
+    """Both give the same status; a product that no clause mentions is not covered."""
     asked = command("ask", words, *ON, "--keep", tmp_path / "kept.yaml", "--format", "json")
     checked = command("check", tmp_path / "kept.yaml", *ON, "--format", "json")
 

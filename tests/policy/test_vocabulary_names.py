@@ -61,7 +61,7 @@ def parsed(text: str) -> vocabulary.Vocabulary:
         ("order: {fields: [cluster.sbd]}", "unknown key `order`"),
     ],
 )
-def test_a_mistake_is_reported_once_with_its_place(text, message):
+def test_a_mistake_is_reported_once_with_its_location(text, message):
     """And the catalogue does not keep anything of the pack."""
     before = vocabulary.catalogue()
     with pytest.raises(PackError) as raised:
@@ -124,7 +124,7 @@ def test_each_way_names_a_reader_that_exists():
     ],
 )
 def test_a_hint_has_the_commands_of_the_platforms_that_are_possible(facts, powershell, shell):
-    """The nodes' systems tell which, or else the cluster service."""
+    """The nodes' operating systems decide which, or else the cluster service."""
     hint = how_to_find("nodes.virtual", deployment_from({"deployment": "a", **facts}))
 
     assert ("Get-CimInstance" in hint, "systemd-detect-virt" in hint) == (powershell, shell)

@@ -27,7 +27,7 @@ def last_day(release: str) -> str:
 
 
 def of_the_system(product: str, release: str, day: str) -> set[str]:
-    """Return what is said of the operating system's own life cycle, of two nodes whose service pack nobody named."""
+    """Return the operating system's life-cycle result for two nodes with an unknown service pack."""
     written = (
         f"{{workload: {{product: {product}}}, nodes: [{{name: A, os: {{release: {release}}}}}, {{name: B, os: {{release: {release}}}}}]}}"
     )
@@ -36,7 +36,7 @@ def of_the_system(product: str, release: str, day: str) -> set[str]:
 
 @pytest.mark.parametrize("release", WINDOWS)
 @pytest.mark.parametrize("product", [*FIELDS["workload.product"].values, "none"])
-def test_whatever_runs_on_a_windows_past_its_end_is_told(product, release):
+def test_any_application_on_an_expired_windows_is_reported(product, release):
     """On the day after the last service pack of a release has ended, a clause fails for every workload, with the release alone known."""
     after = date.fromisoformat(last_day(release)) + timedelta(days=1)
 
@@ -49,8 +49,8 @@ def test_a_release_is_not_over_while_a_service_pack_of_it_is_in_support(release)
     assert of_the_system("other", release, last_day(release)) <= {"holds", "unknown"}
 
 
-def test_a_system_of_which_nobody_knows_the_end_is_not_passed():
-    """Every release of Windows that can be written down stands in a table of ends."""
+def test_a_system_without_a_known_end_of_support_does_not_pass():
+    """Every known release of Windows is in a life-cycle table."""
     assert [release for release in WINDOWS if not last_day(release)] == []
 
 

@@ -12,6 +12,7 @@ from typing import Any
 from supportable.authoring.deployment_files import deployment_file, in_short
 from supportable.authoring.gaps import NEEDED, RELATED, Facts, FoundGaps, SupportGap, witness_of
 from supportable.case.json import clause_of, course_of
+from supportable.case.rehearsal import GAP_TITLES
 from supportable.case.text import course_lines
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names import name_of as name_of_value
@@ -77,7 +78,8 @@ def _looked_at(found: FoundGaps) -> str:
 def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], width: int) -> Iterator[str]:
     system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
     about = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
-    yield from filled(f"{number}. {support_gap.gap.kind}: {system}{about}", width, 0, 3)
+    title = GAP_TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
+    yield from filled(f"{number}. {title}: {system}{about}", width, 0, 3)
     yield from filled(support_gap.gap.why, width, 3, 3)
     if support_gap.issue:
         groups = f"in {counted(support_gap.groups, 'group')} of deployments"

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from supportable.answer.sentences import day_in_words
 from supportable.evidence.words import read_in_words
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
@@ -26,6 +27,7 @@ _TONES = {"undecided": "open"}
 _KINDS = {"first": "find out first", "look": "check first", "change": "change", "choose": "part of another step"}
 _WORDS: Mapping[str, Callable[..., Any]] = {
     "tone": lambda state: _TONES.get(state, state),
+    "day": day_in_words,
     "kind": lambda step: _KINDS[step.kind],
 }
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from supportable.answer.sentences import day_in_words
 from supportable.pages.mermaid import COLOURS, label
 from supportable.plan.path.words import AtLines, PathPage, StageLines, path_page, until
 from supportable.plan.planned import Planned
@@ -53,9 +54,9 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
         before, arrow = name, "-->"
         if step.kind == "look":
             arrow = f"-->|{label(['as expected'])}|"
-            other = f"fix{step.number}" if step.mended else "again"
+            other = f"fix{step.number}" if step.fixable else "again"
             yield f"{name} -->|{label(['otherwise'])}| {other}"
-            if step.mended:
+            if step.fixable:
                 yield f"{other}[{label([step.otherwise])}] --> {then}"
     if path is not None:
         yield f"begin[{label(_begun(path))}]:::{path.start.state}"
@@ -66,7 +67,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
         walk = [step.number for stage in path.stages for step in stage.steps]
         due = {deadline.step: deadline.day for deadline in path.deadlines}
         for number in walk:
-            dated = f"|{label(['by ' + due[number]])}|" if number in due else ""
+            dated = f"|{label(['by ' + day_in_words(due[number])])}|" if number in due else ""
             yield f"{before} -->{dated} walk{number}"
             before = f"walk{number}"
         for phase in later:
@@ -83,7 +84,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
     state = worst_of(standing.after_state for standing in page.standings)
     yield f"after([{label([*after, *ended, f'total cost: {first.cost}'])}]):::{state}"
     yield f"{before} {arrow} after"
-    if any(step.kind == "look" and not step.mended for step in steps):
+    if any(step.kind == "look" and not step.fixable for step in steps):
         yield f"again([{label(['plan again with the actual value'])}])"
     if page.minding:
         yield f"minding[{label([MINDING, *(f'{duty.says} ({duty.clause})' for duty in page.minding)])}]"

@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import name_of
 from supportable.evidence.words import collect, shown
 from supportable.facts.fact import ABSENT, Fact, Unknown, Value, _Absent
@@ -53,7 +54,7 @@ class StepLines(NamedTuple):
     cost: str
     otherwise: str
     asked_by: tuple[RequirementLines, ...]
-    mended: bool = False
+    fixable: bool = False
     """Whether the plan can continue if a check finds an unexpected value."""
 
     @property
@@ -122,11 +123,12 @@ def page_of(planned: Planned) -> Page:
     """Return the details of a plan."""
     plan, model = planned.plan, planned.model
     whom = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
+    as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
     first = plan.ways[0] if plan.ways else None
     looks = sum(len(step.items) or 1 for step in first.steps if step.kind == "look") if first is not None else 0
     return Page(
         name=printable(plan.deployment.name),
-        asked=f"target: {plan.level.word} support{whom} on {planned.as_of}, with policy data as of {planned.known}",
+        asked=f"target: {plan.level.word} support{whom} on {as_of}, with policy data as of {known}",
         standings=tuple(_standings(plan.now, first.verdicts if first is not None else plan.now)),
         now=tuple(_standing(verdict) for verdict in plan.now if verdict.applies),
         answer=_answer(plan, planned.certain),
@@ -249,7 +251,7 @@ def _step(step: Step, number: int) -> StepLines:
         cost=_price(step.price, step.cost) if step.kind != "choose" else "included in the step above",
         otherwise=_otherwise(step) if look else "",
         asked_by=tuple(ground_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
-        mended=look and step.otherwise is not None and step.field not in LISTINGS,
+        fixable=look and step.otherwise is not None and step.field not in LISTINGS,
     )
 
 
@@ -314,7 +316,7 @@ def _obstruction(blocked: Blocked, facts: bool) -> Obstruction:
 def _obstacle(obstacle: Obstacle) -> str:
     value = "unknown" if isinstance(obstacle.fact, Unknown) else shown(obstacle.fact)
     head = f"{obstacle.field}{of(obstacle.items)} is {value}: "
-    later = ", ".join(f"{value_words(value)} (on {day})" for value, day in obstacle.later[:_LATER_MAX])
+    later = ", ".join(f"{value_words(value)} (on {day_in_words(day)})" for value, day in obstacle.later[:_LATER_MAX])
     more = " and others" if len(obstacle.later) > _LATER_MAX else ""
     told = f"; not yet released: {later}{more}" if later else ""
     return head + (obstacle.why or f"it can be changed to {either(obstacle.could_be)}") + told

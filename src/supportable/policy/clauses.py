@@ -283,8 +283,8 @@ PARTIES = ("support-provider", "customer", *VENDORS)
 CONFIDENCES = ("full", "part", "excerpt", "secondary", "code")
 CASE_CONDITIONS = {
     "case-open": "a case is open",
-    "issue-related-to-workload": "the issue is related to the workload",
-    "incompatibility-believed": "an incompatibility of {component} and the workload is reasonably believed to be the cause",
+    "issue-related-to-workload": "the issue is related to the application",
+    "incompatibility-believed": "an incompatibility of {component} and the application is reasonably believed to be the cause",
     "cause-being-determined": "the cause is being determined",
     "not-reproduced-in-full-environment": "the issue was not reproduced in a fully supported environment",
     "reproduced-in-full-environment": "the issue was reproduced in a fully supported environment",

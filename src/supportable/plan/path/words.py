@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from supportable.answer.sentences import day_in_words
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import counted, printable
@@ -115,7 +116,7 @@ def _answer(path: Path) -> str:
     steps = f"the rollout has {counted(len(path.stages), 'stage')} and {counted(len(path.steps), 'step')}"
     below = [step.number for step in path.below]
     if not below:
-        return f"{steps}; the support level stays {level} throughout"
+        return f"{steps}; the support level is {level} after every step"
     return f"{steps}; the support level is below {level} after {'step' if len(below) == 1 else 'steps'} {ranges(below)}"
 
 
@@ -174,7 +175,7 @@ def _looks(path: Path) -> str:
 
 def _at(at: At) -> AtLines:
     names = tuple(clause_name(unmet.requirement) + ("" if unmet.fails else " (not known)") for unmet in at.in_the_way)
-    last = at.last.day if at.last is not None and at.last.day is not None else ""
+    last = day_in_words(at.last.day) if at.last is not None and at.last.day is not None else ""
     return AtLines(
         issuers=issuers_say(at.standings),
         state=worst_of(state_at(standing) for standing in at.standings),
@@ -328,7 +329,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
             past = number
             names = listed([clause_name(requirement) for requirement in then])
             why = f" ({names})" if names else ""
-            said = f"complete rollout step {number + 1} by {day}: otherwise the support level drops below {path.level.word}{why}"
+            said = f"complete rollout step {number + 1} by {day_in_words(day)}, or support drops below {path.level.word}{why}"
             found.append(Deadline(day=day, step=number + 1, said=said, then=then))
     return tuple(found)
 
@@ -339,7 +340,7 @@ def _until(end: At, level: str) -> str:
     if end.last.day is None:
         return f"after the last step, no end date is known for {level} support; that is no guarantee that it will last"
     names = listed([clause_name(requirement) for requirement in end.last.then])
-    return f"after the last step, the support level is {level} until {end.last.day}" + (f" ({names})" if names else "")
+    return f"after the last step, the support level is {level} until {day_in_words(end.last.day)}" + (f" ({names})" if names else "")
 
 
 def _broken(block: Block) -> str:
