@@ -59,7 +59,7 @@ def test_a_goal_that_is_met_is_one_sentence_and_no_step(capsys):
     code, out, _ = asked(capsys, evidence, "--issuer", "suse", *days, "--until", "2025-12-31")
 
     assert code == 0
-    assert "No change is needed until 31 December 2025, when SLES 15 SP6 leaves support." in " ".join(out.split())
+    assert "No change is needed until 31 December 2025, when SLES 15 SP6 reaches end of support." in " ".join(out.split())
     assert "1. " not in out
 
 
@@ -163,7 +163,7 @@ def test_an_unknown_operating_system_is_asked_for_first(capsys, tmp_path):
     told = "nodes: [{name: a, os: {release: rhel-9}}, {name: b, os: {release: rhel-9}}]\n"
     (tmp_path / "thin.yaml").write_text(THIN.partition("nodes:")[0] + told)
     code, out, _ = asked(capsys, tmp_path / "thin.yaml", *DATES)
-    assert code == 0 and "Then: supported by Red Hat until 31 May 2032" in out
+    assert code == 0 and "Result: supported by Red Hat until 31 May 2032" in out
 
 
 def test_no_plan_counts_on_a_node_of_another_family_than_the_others(tmp_path):
@@ -227,7 +227,7 @@ def test_a_blocked_plan_names_the_clause_and_the_constraint(capsys):
     assert "None of the changes that can be planned leads to full support by Red Hat" in " ".join(out.split())
     assert "You specified `--keep` for `cluster.fencing_enabled`." in out
     assert "article-2881341.fencing-enabled" in out
-    assert "cluster.fencing_enabled is false: you keep it" in out
+    assert "cluster.fencing_enabled is false: excluded by --keep" in out
 
 
 def test_a_price_of_the_users_own_changes_the_plan(capsys, tmp_path):

@@ -328,7 +328,7 @@ def test_the_calendar_reads_back_to_the_deadlines():
     assert all(str(deadline.step) in event["SUMMARY"] for deadline, event in zip(deadlines(path), events[1:], strict=False))
     assert make.render(with_days, "ics") == text and "\r\n" in text
     for form in FORMS:
-        assert "2027-03-15" in make.render(with_days, form, full=True)
+        assert ("2027-03-15" if form == "json" else "15 March 2027") in " ".join(make.render(with_days, form, full=True).split())
     drawn = picture(path)
     assert drawn is not None and [(due.day, due.step) for due in drawn.dues] == [("2027-01-15", 1), ("2027-03-15", 3)]
     assert "VJOURNAL" in rendered("no-way", "ics")
