@@ -62,6 +62,8 @@ class Observation(NamedTuple):
     item: str | None = None
     written: str | None = None
     named_by: str | None = None
+    from_absence: bool = False
+    """Whether the value was inferred from what the evidence does not contain, so that it is invalid for partial text."""
 
 
 class Unrecognised(NamedTuple):

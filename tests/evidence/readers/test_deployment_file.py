@@ -289,3 +289,17 @@ def test_other_text_in_braces_is_not_a_deployment_file():
     texts = [b"{a: {nodes: []}}", b'{a: "x, nodes: y"}', b"{a: b} nodes: c", b'{"a": 1, "nodes": []}', b"{code:yaml}, nodes: a", b"{a, b}"]
 
     assert [text for text in texts if READER.recognises(Evidence("d", text))] == []
+
+
+def test_kubernetes_files_are_not_deployment_files():
+    """They can have a top-level `nodes` or `components`, which must not make a folder of evidence unreadable."""
+    files = {
+        "kind.yaml": b"kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n- role: worker\n",
+        "kustomization.yaml": b"apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\ncomponents: [../a]\n",
+        "d.yaml": b"# not a file with apiVersion: v1\nthird_party:\n  - kind: backup agent\n",
+    }
+
+    reading = read_files(files)
+
+    assert reading.read == (("d.yaml", "deployment-file"),)
+    assert [skipped.file for skipped in reading.unread] == ["kind.yaml", "kustomization.yaml"]

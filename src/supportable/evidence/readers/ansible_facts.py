@@ -166,6 +166,4 @@ def _source(file: str, node: Scalar, place: str) -> Source:
     return Source(file, line_of(node), place)
 
 
-READER = Reader(
-    name="ansible-facts", reads="facts of one host that Ansible gathered (`ansible -m setup`), as JSON", recognises=recognises, read=read
-)
+READER = Reader(name="ansible-facts", reads="Ansible facts of one host (`ansible -m setup`), as JSON", recognises=recognises, read=read)

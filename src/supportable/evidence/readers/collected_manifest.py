@@ -43,4 +43,4 @@ def read(evidence: Evidence) -> Iterator[Collected]:
     )
 
 
-READER = Reader(name="collected-manifest", reads="the manifest of a bundle of `supportable collect`", recognises=recognises, read=read)
+READER = Reader(name="collected-manifest", reads="the manifest of a `supportable collect` bundle", recognises=recognises, read=read)

@@ -97,7 +97,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 
 READER = Reader(
     name="command-value",
-    reads="short answers under the name of their command: `uname -m`, `systemctl is-enabled sbd`, `rpm -q`, `dpkg -s`, `dmidecode -s`",
+    reads="short output, identified by its command: `uname -m`, `systemctl is-enabled sbd`, `rpm -q`, `dpkg -s`, `dmidecode -s`",
     recognises=recognises,
     read=read,
 )

@@ -71,7 +71,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the file sets; raise `UnreadableEvidence` where corosync would refuse to start."""
+    """Yield the settings; raise `UnreadableEvidence` where corosync would refuse to start."""
     config = _sections(evidence)
     first = min(config.opened.values(), default=1)
     yield Observation("cluster.stack", "corosync", Source(evidence.name, config.opened.get("totem", first), "totem"))

@@ -112,7 +112,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the lines say of each server."""
+    """Yield the facts about each server."""
     yield from server_facts(servers_in(lines_of(evidence, "run the command again and save its output"), evidence.name))
 
 

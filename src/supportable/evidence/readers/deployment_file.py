@@ -33,8 +33,10 @@ _TOPICS_HINT = "All topics: `supportable facts --topics`"
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Match text with at least one top-level key of a deployment file."""
-    return _has_top_key(evidence.head)
+    """Match text with a top-level key of a deployment file, except Kubernetes files, which also use `nodes` and `components`."""
+    head = evidence.head
+    is_kubernetes = b"apiVersion" in head and all(top_key_test([key])(head) for key in ("apiVersion", "kind"))
+    return not is_kubernetes and _has_top_key(head)
 
 
 def read(evidence: Evidence) -> list[Observation | Listed | Words]:

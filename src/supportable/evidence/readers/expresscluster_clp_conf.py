@@ -40,7 +40,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the file names; raise `UnreadableEvidence` when it is damaged or in an encoding that is not known."""
+    """Yield the cluster and its servers; raise `UnreadableEvidence` when it is damaged or in an encoding that is not known."""
     root = read_xml(_in_utf8(evidence), "utf-8")
     cluster = root.child("cluster")
     servers = [child for child in root.children if child.tag == "server"]

@@ -86,7 +86,7 @@ def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
         yield observed("cluster.shared_volumes", True, volume, "Get-ClusterSharedVolume")
     for nothing in objects["no-objects"]:
         if nothing.word("Command") == "Get-ClusterSharedVolume":
-            yield observed("cluster.shared_volumes", False, nothing, "no volume in Get-ClusterSharedVolume")
+            yield observed("cluster.shared_volumes", False, nothing, "no volume in Get-ClusterSharedVolume")._replace(from_absence=True)
 
 
 def _translated(field: str, value: Value, thing: Thing, command: str, name: str) -> Observation:
@@ -152,4 +152,4 @@ def _failback(groups: Sequence[Thing]) -> Iterator[Observation]:
     if returning:
         yield observed("cluster.failback", True, returning[0], "Get-ClusterGroup AutoFailbackType")
     elif given and all(setting.text == "0" for setting in given) and any(group.word("Name") == _CORE_GROUP for group in groups):
-        yield observed("cluster.failback", False, given[0], "Get-ClusterGroup AutoFailbackType")
+        yield observed("cluster.failback", False, given[0], "Get-ClusterGroup AutoFailbackType")._replace(from_absence=True)

@@ -57,7 +57,7 @@ def _objects(tree: Node, file: str) -> Iterator[tuple[str, Thing]]:
 
 READER = Reader(
     name="failover-cluster-json",
-    reads="`ConvertTo-Json` of the cmdlets that are read as CLIXML",
+    reads="`ConvertTo-Json` output of the supported PowerShell cmdlets",
     recognises=recognises,
     read=read,
 )

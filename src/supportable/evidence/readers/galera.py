@@ -85,7 +85,7 @@ def _members(row: Row, file: str, *, named: bool) -> Iterator[Observation | List
 
 
 def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation | Listed]:
-    """Yield what the results of `SHOW STATUS`, `SHOW VARIABLES` and `mysql.wsrep_cluster_members` say."""
+    """Yield the facts from the results of `SHOW STATUS`, `SHOW VARIABLES` and `mysql.wsrep_cluster_members`."""
     tables = [result for result in results if {"nodename", "nodeincomingaddress"} <= {*result.titles}]
     for result in tables:
         source = Source(file, min(cell.line for cell in result.rows[0].values()), "wsrep_cluster_members")

@@ -38,7 +38,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the lines say of the server that they name."""
+    """Yield the facts about the server."""
     values: dict[tuple[str, str], Told] = {}
     lines = lines_of(evidence, _AGAIN)
     # Assume that lines before the first heading belong to the first section. There, `Name` counts only if `Generation Time` follows it.
@@ -89,6 +89,4 @@ def _system(values: dict[tuple[str, str], Told], machine: str) -> Iterator[Obser
         yield Observation(field="nodes.dotnet", value=number[0], source=framework.source, item=machine)
 
 
-READER = Reader(
-    name="health-checker-text", reads="the text that the Exchange Health Checker writes beside its XML", recognises=recognises, read=read
-)
+READER = Reader(name="health-checker-text", reads="the text report of the Exchange Health Checker", recognises=recognises, read=read)

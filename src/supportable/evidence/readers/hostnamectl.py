@@ -30,7 +30,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
-    """Yield what the lines say of the machine that they name."""
+    """Yield the facts about the machine."""
     values: dict[str, Told] = {}
     for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _BEGINS):
         found = _PAIR.fullmatch(line)

@@ -51,7 +51,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what the value says of the machine."""
+    """Yield the facts about the machine."""
     lines = [(number, line.strip()) for number, line in enumerate(lines_of(evidence, "collect the file again"), 1) if line.strip()]
     number, text = lines[0] if lines else (1, "")
     uname = _UNAME.fullmatch(text) or _wrapped_uname([line for _, line in lines])
@@ -102,7 +102,7 @@ def _name(name: str, source: Source) -> Iterator[Observation]:
 
 READER = Reader(
     name="machine-value",
-    reads="one value of a machine: `systemd-detect-virt`, `virt-what`, `hostname`, `uname -a`, `/etc/redhat-release`, /sys/class/dmi/id",
+    reads="single values: `systemd-detect-virt`, `virt-what`, `hostname`, `uname -a`, `/etc/redhat-release`, /sys/class/dmi/id",
     recognises=recognises,
     read=read,
 )

@@ -45,5 +45,5 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 
 
 READER = Reader(
-    name="pacemaker-option-lines", reads="single options of Pacemaker, as `| grep` leaves them", recognises=recognises, read=read
+    name="pacemaker-option-lines", reads="single Pacemaker option lines, such as `| grep` output", recognises=recognises, read=read
 )

@@ -90,4 +90,4 @@ def watchdog(given: Given, listed: Source, *, whole: bool) -> Iterator[Observati
     version = value("cluster.version", given.get("dc-version", ("", None))[0])
     if whole and not timeouts and re.match(r"[2-9]\.", str(version)):
         place = f"no {WATCHDOG_TIMEOUTS[0]}, which Pacemaker {version} treats as 0"
-        yield Observation("cluster.watchdog_fencing", False, listed._replace(place=place))
+        yield Observation("cluster.watchdog_fencing", False, listed._replace(place=place), from_absence=True)

@@ -44,7 +44,7 @@ class _Section(NamedTuple):
     """A section: its heading, the text after the heading, its line number, and its lines."""
 
     title: str
-    told: str
+    inline_text: str
     line: int
     lines: list[Line]
 
@@ -62,7 +62,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     file, understanding = evidence.name, Understanding(evidence.name, _AGAIN)
     yield Observation("cluster.service", "pacemaker", Source(file, listed[0].line if listed else 1, "pcs config"))
     name = sections.get("Cluster Name")
-    if name is not None and (found := value("cluster.name", name.told)) is not None:
+    if name is not None and (found := value("cluster.name", name.inline_text)) is not None:
         yield Observation("cluster.name", found, Source(file, name.line, "Cluster Name"))
     nodes = sections.get("Corosync Nodes")
     # All names are on one line. A second line is either wrapped or unrelated.
@@ -97,7 +97,7 @@ def _may_end_with(properties: _Section, listed: list[_Section]) -> bool:
     """
     return (
         listed[0].title == "Cluster Name"
-        and bool(properties.told)
+        and bool(properties.inline_text)
         and any(text.startswith("have-watchdog=") for _, text in properties.lines)
     )
 
@@ -135,7 +135,7 @@ def _sections(lines: list[str]) -> list[_Section]:
     for number, line in enumerate(lines, 1):
         heading = _HEADING.fullmatch(line.rstrip())
         if heading is not None:
-            sections.append(_Section(title=heading[1], told=heading[2] or "", line=number, lines=[]))
+            sections.append(_Section(title=heading[1], inline_text=heading[2] or "", line=number, lines=[]))
         elif sections and line.strip():
             sections[-1].lines.append((number, line.strip()))
     return sections

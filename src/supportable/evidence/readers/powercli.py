@@ -14,7 +14,7 @@ from supportable.facts.fact import THIS_MACHINE, Observation
 
 
 def vsphere_hosts(hosts: Sequence[Thing]) -> Iterator[Observation]:
-    """Yield what a list of hosts says of their guests."""
+    """Yield the guests' hypervisor facts from a list of hosts."""
     if not hosts:
         return
     yield observed("nodes.hypervisor", "vmware", hosts[0], "Get-VMHost", THIS_MACHINE)

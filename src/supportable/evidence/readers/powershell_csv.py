@@ -92,4 +92,4 @@ def _is_value(cell: str) -> bool:
     return "\n" not in cell and _TYPE_NAME.fullmatch(cell) is None
 
 
-READER = Reader(name="powershell-csv", reads="`Export-Csv` of the cmdlets that are read as CLIXML", recognises=recognises, read=read)
+READER = Reader(name="powershell-csv", reads="`Export-Csv` output of the supported PowerShell cmdlets", recognises=recognises, read=read)

@@ -98,7 +98,7 @@ def _lists(lines: list[str], understanding: Understanding) -> tuple[list[Row], b
 
 READER = Reader(
     name="powershell-printed",
-    reads="what PowerShell prints of the cmdlets that are read as CLIXML, as lists or tables",
+    reads="printed output of the supported PowerShell cmdlets, as lists or tables",
     recognises=recognises,
     read=read,
 )

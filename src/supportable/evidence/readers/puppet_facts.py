@@ -135,4 +135,4 @@ def _source(file: str, node: Scalar, place: str) -> Source:
     return Source(file, line_of(node), place)
 
 
-READER = Reader(name="puppet-facts", reads="facts of one machine that Puppet's Facter gathered, as JSON", recognises=recognises, read=read)
+READER = Reader(name="puppet-facts", reads="Puppet facts of one machine (`facter --json`)", recognises=recognises, read=read)

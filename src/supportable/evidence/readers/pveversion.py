@@ -23,7 +23,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield what each package shows."""
+    """Yield the facts that each package indicates."""
     for number, line in enumerate(lines_of(evidence, "run `pveversion` again and save its output"), 1):
         if package := _PACKAGE.fullmatch(line.strip()):
             yield from shown_by_package(package[1], package[2], Source(evidence.name, number))

@@ -53,7 +53,7 @@ def _postgresql_version(row: Row, file: str) -> Iterator[Observation]:
 
 
 def _row_facts(row: Row, file: str) -> Iterator[Observation]:
-    """Yield what a row of `pg_stat_replication`, `pg_stat_wal_receiver` or `v$parameter` says."""
+    """Yield the facts from a row of `pg_stat_replication`, `pg_stat_wal_receiver` or `v$parameter`."""
     state = (row.get("state") or row.get("status")) if row.keys() & _OF_REPLICATION else None
     if cell := row.get("syncstate") or state:
         source = Source(file, cell.line, "pg_stat_replication")

@@ -31,6 +31,7 @@ class Hint(NamedTuple):
     rank: int = RUNS
     applications: tuple[str, ...] = ()
     needs: tuple[str, Value] | None = None
+    from_absence: bool = False
 
 
 Found = Observation | Listed | Waiver | Collected | Words | Unrecognised | Hint

@@ -36,11 +36,11 @@ def shown_by(
                 yield from _shown(sign, sign.shows, name, source, machine)
     if whole and first:
         source = next(iter(first.values()))._replace(place="no resource of an application with rules of its own")
-        yield Hint(PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if known and others else ())
+        yield Hint(PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if known and others else (), from_absence=True)
 
 
 def shown_by_package(name: str, version: str, source: Source, machine: str = THIS_MACHINE) -> Iterator[Observation | Hint]:
-    """Yield what an installed package shows; its version may have an epoch and the number of the packager's release."""
+    """Yield the facts that an installed package indicates; its version may have an epoch and the number of the packager's release."""
     for sign in signs_named("package", name):
         upstream = version.rpartition(":")[2].partition("-")[0]
         if sign.version and not matches(upstream, sign.version):
@@ -80,4 +80,4 @@ def _shown(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -
         yield Hint(PRODUCT, sign.applications[0], source, None, name, sign.source, rank, sign.applications)
     for field, value in facts:
         observation = Observation(field, value, source, machine if FIELDS[field].listing else None, name, sign.source)
-        yield Hint(*observation, rank, sign.applications) if sign.applications else observation
+        yield Hint(*observation[:6], rank, sign.applications) if sign.applications else observation

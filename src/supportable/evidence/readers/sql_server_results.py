@@ -124,7 +124,7 @@ def _properties(row: Row, file: str) -> Iterator[Observation]:
 
 
 def cluster_facts(results: Sequence[Result], file: str) -> Iterator[Observation | Listed]:
-    """Yield what the results say about the cluster and its availability groups."""
+    """Yield the facts about the cluster and its availability groups."""
     members = [result for result in results if any("membertypedesc" in row for row in result.rows)]
     for result in members:
         yield from _members(result, file)

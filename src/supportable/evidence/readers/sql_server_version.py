@@ -54,7 +54,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what the text says of each server in it."""
+    """Yield the facts about each server in the text."""
     yield from server_facts(servers_in(lines_of(evidence, _AGAIN), evidence.name, {}))
 
 
@@ -135,7 +135,7 @@ def _edition_and_system(line: str, source: Source, version: str) -> Iterator[Obs
 
 
 def _log(text: str, start: Source) -> Iterator[Observation]:
-    """Yield what the error log says after the version."""
+    """Yield the facts from the error log lines after the version."""
 
     def source(found: re.Match[str]) -> Source:
         return Source(start.file, (start.line or 1) + text.count("\n", 0, found.start()), "error log")

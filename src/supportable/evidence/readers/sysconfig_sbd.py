@@ -33,7 +33,7 @@ def read(evidence: Evidence) -> Iterator[Hint]:
         if len(set(disks)) == len(disks):
             yield Hint("cluster.sbd_devices", len(disks), Source(evidence.name, number, "SBD_DEVICE"), needs=_IN_USE)
     elif not number and evidence.name.endswith(("sysconfig/sbd", "default/sbd")) and all(map(_ASSIGNMENT.fullmatch, lines)):
-        yield Hint("cluster.sbd_devices", 0, Source(evidence.name, 1, "no SBD_DEVICE"), needs=_IN_USE)
+        yield Hint("cluster.sbd_devices", 0, Source(evidence.name, 1, "no SBD_DEVICE"), needs=_IN_USE, from_absence=True)
 
 
 READER = Reader(name="sysconfig-sbd", reads="the file `/etc/sysconfig/sbd`", recognises=recognises, read=read)

@@ -48,7 +48,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
-    """Yield what the lines say of the machine that they name."""
+    """Yield the facts about the machine."""
     lines = _rejoined(lines_of(evidence, "run `systeminfo` again and save its output"))
     values = _titled(lines, evidence.name) if _OPENS.search(plain(evidence.head)) else _translated(lines, evidence.name)
     name = values.get("Host Name")

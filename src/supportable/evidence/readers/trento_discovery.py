@@ -104,5 +104,5 @@ def _source(file: str, node: Scalar, place: str) -> Source:
 
 
 READER = Reader(
-    name="trento-discovery", reads="a discovery of a cluster or a host by SUSE's Trento agent, as JSON", recognises=recognises, read=read
+    name="trento-discovery", reads="cluster or host discovery data from SUSE's Trento agent, as JSON", recognises=recognises, read=read
 )

@@ -76,9 +76,8 @@ def of_a_part(found: Iterable[Found]) -> Iterator[Found]:
 
 
 def _by_absence(entry: Observation | Hint) -> bool:
-    """Whether a fact was inferred from missing lines. Readers mark these with a place such as `no stonith-watchdog-timeout`."""
-    of_no_group = (entry.field, entry.value) == ("cluster.failback", False)
-    return entry.value is ABSENT or entry.field in _COUNTS or of_no_group or (entry.source.place or "").startswith("no ")
+    """Whether a fact was inferred from missing lines."""
+    return entry.value is ABSENT or entry.field in _COUNTS or entry.from_absence
 
 
 def numbered(lines: Iterable[str], first: int = 1) -> list[Line]:

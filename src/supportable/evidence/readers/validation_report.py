@@ -44,4 +44,4 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     )
 
 
-READER = Reader(name="validation-report", reads="the name and day of a report of `Test-Cluster`", recognises=recognises, read=read)
+READER = Reader(name="validation-report", reads="the name and date of a `Test-Cluster` report", recognises=recognises, read=read)

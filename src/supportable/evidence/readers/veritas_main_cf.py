@@ -53,7 +53,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
-    """Yield what the clauses name; raise `UnreadableEvidence` at a quote or bracket that is never closed."""
+    """Yield the cluster and its systems; raise `UnreadableEvidence` at a quote or bracket that is never closed."""
     if not _CLUSTER.search(evidence.data) and not _INCLUDES.search(evidence.data):
         yield from _of_groups(evidence)
         return

@@ -103,4 +103,4 @@ def _deployments(table: Table, problems: Problems) -> tuple[str, ...]:
     return names
 
 
-READER = Reader(name="waiver-file", reads="waivers: written exceptions from an issuer (YAML or JSON)", recognises=recognises, read=read)
+READER = Reader(name="waiver-file", reads="waivers: written exceptions from a vendor (YAML or JSON)", recognises=recognises, read=read)

@@ -39,7 +39,8 @@ def _pooled(disks: Sequence[Thing]) -> Iterator[Observation]:
     if of_a_san:
         yield observed("cluster.san_in_pool", True, of_a_san[0], "Get-PhysicalDisk BusType")
     elif len(disks) > 1 and all(_bus(disk) in _OWN for disk in disks):
-        yield observed("cluster.san_in_pool", False, disks[0], "no pooled disk of Get-PhysicalDisk is on iSCSI or Fibre Channel")
+        place = "no pooled disk of Get-PhysicalDisk is on iSCSI or Fibre Channel"
+        yield observed("cluster.san_in_pool", False, disks[0], place)._replace(from_absence=True)
 
 
 def _of_a_guest(disks: Sequence[Thing]) -> Iterator[Observation]:

@@ -97,7 +97,7 @@ def read_xml(evidence: Evidence, encoding: str | None = None) -> Element:
 
 
 def read_beginning(evidence: Evidence, encoding: str | None = None) -> tuple[Element, list[Element], UnreadableEvidence | None]:
-    """Return the document as far as it is well-formed, the elements that were still open there, and what is wrong; raise for the rest."""
+    """Return the well-formed start of a document, its unclosed elements, and the syntax error if any. Other errors are raised."""
     foreign = _foreign(evidence.data) if encoding is None else None
     if foreign is not None:
         raise UnreadableEvidence(f"its encoding `{foreign}` is not supported", Place(evidence.name, 1), "save the file as UTF-8")
