@@ -1,4 +1,4 @@
-"""A folder that stands for a node's root, and the real collector run on it. Only programs that a test puts there can be found."""
+"""Runs the real collector on a folder that acts as a node's root. Only programs that a test puts there can be found."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""A sample of each format that a reader knows, written here: module of the reader -> name of the file and its bytes.
+"""Samples of each supported format: file names and bytes, by reader module.
 
-They are samples, not evidence: small, with each kind of line that the reader looks at. Real evidence is beside the checkout.
+They are small and synthetic, with every kind of line that the reader uses. Real evidence is stored outside the repository.
 """
 
 from __future__ import annotations

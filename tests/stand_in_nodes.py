@@ -1,4 +1,4 @@
-"""Stand-ins for the nodes of seven kinds of cluster: the files and programs of each, in the forms that the real ones have."""
+"""Mock nodes for seven kinds of cluster, with files and programs in the formats of the real ones."""
 
 from __future__ import annotations
 

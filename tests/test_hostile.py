@@ -69,7 +69,7 @@ def bomb() -> bytes:
     ],
 )
 def test_a_hostile_file_is_listed_with_a_sentence(name, data, part, tmp_path):
-    """The file stands under "not read" with what is wrong; nothing is expanded, fetched or written."""
+    """The file is listed as not read, with the reason; nothing is expanded, fetched or written."""
     file = tmp_path / name
     file.write_bytes(data() if callable(data) else data)
 
@@ -82,8 +82,8 @@ def test_a_hostile_file_is_listed_with_a_sentence(name, data, part, tmp_path):
 
 
 @pytest.mark.parametrize("piece", [b"{", b"[", b"- ", b"? ", b"{a: ", b"[\n", b"{ # }\n"])
-def test_megabytes_of_nesting_are_refused_with_a_place(piece, tmp_path):
-    """A deployment file that opens for ever is refused with a sentence and a place, in time that does not grow with its square."""
+def test_megabytes_of_nesting_are_rejected_with_a_location(piece, tmp_path):
+    """An endlessly nested deployment file is rejected with a message and a location, in less than quadratic time."""
     file = tmp_path / "mail.yaml"
     file.write_bytes(b"deployment: mail\nworkload: {product: exchange-server}\nnodes: " + piece * 1_000_000)
 

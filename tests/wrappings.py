@@ -1,4 +1,4 @@
-"""Each text format in each form that people have it in: what is still read. The table of `docs/pasted-text.md`, for its test."""
+"""Applies typical pasting changes to each text format and tabulates the facts that survive, for `docs/pasted-text.md`."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
 
 
 def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ...]]:
-    """All that is said to be known, whoever reads it; of a complete list its names. Not what cites `without_line` alone."""
+    """Return all reported facts, including the names in a complete list, except those that cite `without_line`."""
     found = [entry for entry in look_into(unwrapped(Evidence(name, data))).found if entry.source.line != without_line]
     said = {
         (observation.field, observation.value)
@@ -109,7 +109,7 @@ def changed(wrapping: str, name: str, text: str) -> tuple[str, bytes]:
 
 
 def outcomes(*, documents: bool = False) -> dict[str, dict[str, str]]:
-    """Wrapping -> format -> `same`, `rest` (all but what cites the lost line), `fewer`, `none` or `false`: the worst of its samples."""
+    """Return the worst outcome by change and format: `same`, `rest` (only the missing line's facts lost), `fewer`, `none` or `false`."""
     order = ("same", "rest", "fewer", "none", "false")
     made: dict[str, dict[str, str]] = {}
     for wrapping in WRAPPINGS:

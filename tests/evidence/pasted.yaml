@@ -438,7 +438,7 @@ table without its dashes:
     Name Site       ServerRole Edition  AdminDisplayVersion
     ex1  a/Sites/b       Standard   Version 15.1 (Build 2507.6)
   gives: [workload.build=15.1.2507.6, workload.edition=standard]
-table with its blanks drawn together:
+table with its spaces drawn together:
   text: |
     Name Edition AdminDisplayVersion
     ---- ------- -------------------

@@ -1,6 +1,6 @@
-"""The answers on all real evidence, kept as tables that were read and signed: `tests/evidence_answers/<name>.txt`.
+"""The answers for all real evidence, stored as golden files in `tests/evidence_answers/`.
 
-`UPDATE_GOLDEN=1` writes them anew, for a reviewer to read beside the evidence.
+`UPDATE_GOLDEN=1` regenerates them; check the changes against the evidence.
 """
 
 from __future__ import annotations

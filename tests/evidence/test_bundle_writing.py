@@ -1,4 +1,4 @@
-"""Writing a bundle: whole or not at all, in three forms that read alike, never over something."""
+"""Bundles are written atomically, in three equivalent formats, and never overwrite anything."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MEMBERS = (("MANIFEST.json", b"{}"), ("commands/a.txt", b"a\n"), ("files/etc/b",
 
 @pytest.mark.parametrize("place", ["a.tar.gz", "a.zip", "a/"])
 def test_what_is_written_is_what_is_read_back_by_its_owner_only(place, tmp_path):
-    """Every member in every form, with rights for nobody else, and the same bytes for the same moment."""
+    """Each format has every member, owner-only permissions, and the same bytes for the same timestamp."""
     target = tmp_path / place
     save_bundle(f"{tmp_path}/{place}", MEMBERS, "node1", 1_700_000_000)
 
@@ -36,7 +36,7 @@ def test_what_is_written_is_what_is_read_back_by_its_owner_only(place, tmp_path)
 @pytest.mark.parametrize(
     "place", ["there.tar.gz", "there.zip", "full/", "no-such-folder/a.tar.gz", "no-such-folder/a/", "a.txt", "there.zip/"]
 )
-def test_nothing_is_written_over_and_a_place_that_cannot_be_is_refused(place, tmp_path):
+def test_nothing_is_overwritten_and_an_invalid_path_is_rejected(place, tmp_path):
     """One sentence with a hint, and everything as it was."""
     for name in ("there.tar.gz", "there.zip"):
         (tmp_path / name).write_text("kept")
@@ -52,7 +52,7 @@ def test_nothing_is_written_over_and_a_place_that_cannot_be_is_refused(place, tm
 
 
 def test_killed_at_any_moment_there_is_no_half_a_bundle(tmp_path):
-    """A collection that is killed leaves no bundle, or a whole one under its name."""
+    """A collection that is killed leaves either no bundle or a complete one."""
     program = (
         "import sys; from supportable.evidence.bundle_writing import save_bundle; print('go', flush=True)\n"
         "while True:\n"

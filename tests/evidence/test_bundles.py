@@ -80,7 +80,7 @@ def peak_mib() -> Iterator[Callable[[], float]]:
 
 
 def test_a_file_is_one_member_named_by_its_basename(tmp_path: Path) -> None:
-    """A file is yielded whole, and its name has no directory of this machine in it."""
+    """A file is yielded completely, and its name contains no local directory."""
     assert opened(file_of(tmp_path / "facts.yaml", b"a: 1\n")) == [Member("facts.yaml", b"a: 1\n")]
     assert opened(file_of(tmp_path / "empty", b"")) == [Member("empty", b"")]
 
@@ -94,13 +94,13 @@ def test_a_directory_is_walked_in_the_order_of_its_names(tmp_path: Path) -> None
 
 
 def test_an_empty_directory_yields_nothing(tmp_path: Path) -> None:
-    """Nothing is not an error here: whoever asked decides what it means."""
+    """An empty result is not an error here; the caller decides what it means."""
     assert opened(tmp_path) == []
 
 
 @pytest.mark.parametrize("path", [".", "..", "/"])
 def test_a_path_without_a_name_never_gives_an_absolute_name(path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """`.` and `..` are named by the directory they stand for, and `/` by a word."""
+    """`.` and `..` are named after the directory they refer to, and `/` gets a placeholder name."""
     monkeypatch.setattr(bundles, "_listed", lambda where: ([], 0))
     (tmp_path / "outer" / "inner").mkdir(parents=True)
     monkeypatch.chdir(tmp_path / "outer" / "inner")
@@ -198,7 +198,7 @@ def test_no_permission_inside_a_directory_stops_nothing_else(tmp_path: Path, mon
 
 
 def test_a_file_without_read_permission_is_left(tmp_path: Path) -> None:
-    """A real file with mode 000 is named and left; root, who may read everything, becomes somebody else for the test."""
+    """A file with mode 000 is reported and skipped; root can read everything, so the test switches user."""
     file_of(tmp_path / "secret", b"1").chmod(0)
     for folder in (tmp_path, *(parent for parent in tmp_path.parents if parent.name.startswith(("pytest-", "popen-")))):
         folder.chmod(0o755)
@@ -215,7 +215,7 @@ def test_a_file_without_read_permission_is_left(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("becomes", ["link", "pipe", "other"])
 def test_a_file_replaced_after_it_was_looked_at_is_not_read(becomes: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A link, a pipe or another file put in the place of a file between the look and the opening is left, and nothing waits."""
+    """A file that is replaced by a link, a pipe or another file after `stat` is skipped without blocking."""
     bundle = tmp_path / "bundle"
     bundle.mkdir()
     file_of(bundle / "file", b"mine")
@@ -379,7 +379,7 @@ def test_a_tar_from_before_posix_is_recognised_by_its_checksum(tmp_path: Path) -
 @pytest.mark.parametrize("form", [tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
 def test_long_and_foreign_names_in_a_tar_are_read(form: int, mode: str, tmp_path: Path) -> None:
-    """A name over 100 characters or outside ASCII comes out whole, also after a link with a long target."""
+    """A name over 100 characters or outside ASCII is preserved, also after a link with a long target."""
     long = "/".join(["é" * 60] * 5)
     entries = entry("link", kind=tarfile.SYMTYPE, target="t" * 200), entry(long, b"1"), entry("next", b"2")
     found = opened(file_of(tmp_path / "x.tar", tar_bytes(*entries, mode=mode, form=form)))
@@ -401,7 +401,7 @@ def test_a_compressed_file_that_is_no_tar_is_left(pack: Callable[[bytes], bytes]
     [(b"7z\xbc\xaf\x27\x1c", "7-zip"), (b"Rar!\x1a\x07\x01", "rar"), (b"MSCF\0\0\0\0", "cabinet"), (b"\x28\xb5\x2f\xfd", "zstd")],
 )
 def test_a_packing_that_is_not_opened_is_named(head: bytes, kind: str, tmp_path: Path) -> None:
-    """A packing this program cannot open is said by name, not given to readers as if it were evidence."""
+    """An unsupported archive format is reported by name and not passed to the readers."""
     path = file_of(tmp_path / "x", head + bytes(600))
     assert opened(path) == [Unopened("x", f"{kind} archives are not supported: extract it and specify the directory")]
 
@@ -611,7 +611,7 @@ def test_a_compressed_stream_without_end_is_not_unpacked_to_see_what_it_is(tmp_p
 def test_a_header_that_claims_any_size_takes_no_memory(
     size: int, kind: bytes, pack: Callable[[bytes], bytes], tmp_path: Path, peak_mib: Callable[[], float]
 ) -> None:
-    """A huge or negative size in a file's header or in a header of headers is said, not allocated, and nothing loops."""
+    """A huge or negative size in a file header or an extended header is reported, not allocated, and nothing loops."""
     info = tarfile.TarInfo("huge")
     info.size, info.type = size, kind
     path = file_of(tmp_path / "x", pack(tar_bytes(entry("a", b"1"))[:1024] + info.tobuf(tarfile.GNU_FORMAT) + bytes(4096)))
@@ -640,7 +640,7 @@ def test_a_malformed_pax_header_is_damage(body: bytes, tmp_path: Path) -> None:
 
 
 def test_damage_in_the_middle_of_a_tar_is_not_its_end(tmp_path: Path) -> None:
-    """Members before the damage are read, and it is said that there is more: `tarfile` would end there in silence."""
+    """Members before the damage are read and the damage is reported, whereas `tarfile` would stop silently."""
     data = bytearray(tar_bytes(entry("a", b"1"), entry("b", b"2"), entry("c", b"3")))
     data[1024 + 10] ^= 0xFF
     found = opened(file_of(tmp_path / "x", bytes(data)))
@@ -649,7 +649,7 @@ def test_damage_in_the_middle_of_a_tar_is_not_its_end(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("mode", ["w", "w:gz", "w:bz2", "w:xz"])
 def test_a_tar_cut_anywhere_says_so(mode: str, tmp_path: Path) -> None:
-    """Wherever a tar is cut, what was whole is read and one line says that the rest is missing."""
+    """Wherever a tar is truncated, the intact members are read and one entry reports the rest as missing."""
     data = tar_bytes(*(entry(str(number), os.urandom(700)) for number in range(4)), mode=mode)
     # Only the padding after the end mark of a plain tar may be missing without loss.
     whole = 4 * 1536 + 512 if mode == "w" else len(data)
@@ -659,7 +659,7 @@ def test_a_tar_cut_anywhere_says_so(mode: str, tmp_path: Path) -> None:
 
 
 def test_a_tar_without_its_end_mark_says_so(tmp_path: Path) -> None:
-    """A tar cut between two members looks whole; only the missing end mark gives it away."""
+    """A tar truncated between two members looks complete, except for the missing end marker."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), entry("b", b"2"))[:1024])
     assert opened(path) == [
         Member("x/a", b"1"),
@@ -668,7 +668,7 @@ def test_a_tar_without_its_end_mark_says_so(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
-def test_what_follows_the_end_of_a_tar_is_said(mode: str, tmp_path: Path) -> None:
+def test_data_after_the_end_of_a_tar_is_reported(mode: str, tmp_path: Path) -> None:
     """Two tars in one file: the second is not read, and not passed over in silence."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), mode=mode) + tar_bytes(entry("b", b"2"), mode=mode))
     assert opened(path) == [Member("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
@@ -717,7 +717,7 @@ def test_a_zip_member_with_a_wrong_checksum_is_damaged_and_the_next_is_read(tmp_
 
 
 def test_a_zip_cut_anywhere_says_so(tmp_path: Path) -> None:
-    """A zip keeps its table of contents at its end: cut short, nothing of it is read, and that is said."""
+    """A zip has its table of contents at the end, so a truncated one is reported and not read at all."""
     data = zip_of(tmp_path / "x", FILES).read_bytes()
     for length in range(4, len(data), 13):
         assert opened(file_of(tmp_path / "x", data[:length])) == [Unopened("x", "a zip archive that is truncated or damaged")]
@@ -781,7 +781,7 @@ def test_no_damage_makes_a_bundle_raise(kind: str, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("kind", ["tar", "tar.gz"])
 def test_a_changed_tar_header_with_a_right_checksum_never_raises(kind: str, tmp_path: Path) -> None:
-    """The same with checksums mended, so that damage gets past the first check of each header."""
+    """The same with checksums fixed, so that the damage gets past the first check of each header."""
     path = tmp_path / "x"
 
     @given(st.lists(st.tuples(st.integers(0, 6), st.integers(0, 511), st.binary(min_size=1, max_size=12)), min_size=1, max_size=4))

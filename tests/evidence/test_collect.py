@@ -80,7 +80,7 @@ def unpacked(tmp_path: Path) -> Path:
     return tmp_path / "a"
 
 
-def test_a_changed_file_is_not_read_and_said(tmp_path):
+def test_a_modified_file_is_reported_and_not_read(tmp_path):
     """One letter is enough: none of its facts counts, in text and JSON it says why; the other files still count."""
     folder = unpacked(tmp_path)
     cib = folder / "commands" / "cib.xml"
@@ -95,7 +95,7 @@ def test_a_changed_file_is_not_read_and_said(tmp_path):
 
 
 def test_the_manifest_may_come_last(tmp_path):
-    """Somebody unpacked a bundle, changed a file and packed it again in another order: it is noticed all the same."""
+    """A modified file is detected even if the bundle was repacked in another order."""
     folder = unpacked(tmp_path)
     (folder / "files" / "etc" / "corosync" / "corosync.conf").write_text(COROSYNC.replace("5000", "9000"))
     with tarfile.open(tmp_path / "b.tar.gz", "w:gz") as tar:
@@ -107,7 +107,7 @@ def test_the_manifest_may_come_last(tmp_path):
     assert [skipped.file for skipped in reading.unread] == ["b.tar.gz/b/files/etc/corosync/corosync.conf"]
 
 
-def test_removed_and_added_files_are_said_and_a_users_own_file_beside_is_read(tmp_path):
+def test_removed_and_added_files_are_reported_and_a_users_own_file_is_read(tmp_path):
     """What the manifest names and is gone, what lies in its folders unnamed; a deployment file next to the manifest counts."""
     folder = unpacked(tmp_path)
     (folder / "commands" / "cib.xml").unlink()
@@ -123,8 +123,8 @@ def test_removed_and_added_files_are_said_and_a_users_own_file_beside_is_read(tm
     assert reading.deployment.fact("hardware.vendor").value == "Contoso"
 
 
-def test_a_damaged_manifest_is_said_and_stops_nothing(tmp_path):
-    """Without its manifest a bundle is files like any others, and the answer says that nobody could check them."""
+def test_a_damaged_manifest_is_reported_and_the_rest_is_read(tmp_path):
+    """Without its manifest, a bundle is read as ordinary files, and the manifest is reported as damaged."""
     folder = unpacked(tmp_path)
     manifest = folder / "MANIFEST.json"
     manifest.write_text(manifest.read_text()[:-20])

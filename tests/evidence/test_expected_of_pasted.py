@@ -32,7 +32,7 @@ def written(value: object) -> object:
 
 
 def test_the_expectations_are_there(shared):
-    """Without the folder the other tests here would have no case, and nobody would notice."""
+    """Without the folder, the other tests here would silently have no cases."""
     assert CASES
 
 

@@ -1,4 +1,4 @@
-"""What is too large to read whole is read as far as it matters."""
+"""The relevant parts of oversized input are still read."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def bundle(kind: str, path: Path, files: dict[str, bytes]) -> Path:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_the_files_that_matter_are_read_beyond_the_limit(kind, tmp_path, monkeypatch):
+def test_relevant_files_are_read_beyond_the_limit(kind, tmp_path, monkeypatch):
     """Whatever fills the quota before them, and the rest is still reported."""
     monkeypatch.setattr(members, "FILES_MAX", 10)
     filler = {f"sos/{folder}/{number}": b"1\n" for folder in ("etc", "proc") for number in range(11)}
@@ -45,7 +45,7 @@ def test_the_files_that_matter_are_read_beyond_the_limit(kind, tmp_path, monkeyp
     assert "12 more were left unread" in found.unread[-1].reason
 
 
-def test_the_files_that_matter_have_a_limit_too(tmp_path, monkeypatch):
+def test_relevant_files_have_a_limit_too(tmp_path, monkeypatch):
     """Their names are anybody's to choose."""
     monkeypatch.setattr(members, "FILES_MAX", 2)
     monkeypatch.setattr(members, "WANTED_FILES_MAX", 3)

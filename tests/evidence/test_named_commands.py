@@ -1,4 +1,4 @@
-"""Every command that is named as the way to get a fact: its printed output is read, or the answer says where to write what it tells."""
+"""For every command suggested for finding a fact, its output is read or the message names the field to fill in."""
 
 from __future__ import annotations
 
@@ -98,7 +98,7 @@ def named() -> set[str]:
 
 @pytest.mark.parametrize("command", READ)
 def test_the_printed_output_of_a_named_command_is_read(command: str):
-    """Whoever runs what the product asks for and copies the terminal has answered."""
+    """Running a suggested command and pasting the terminal output answers the question."""
     prompt, output, fact = READ[command]
     end = ").FileVersionInfo" if prompt.endswith("(Get-Command ") else ""
     text = f"{prompt}{command}{end}\n".encode() + (output if isinstance(output, bytes) else output.encode())
@@ -107,7 +107,7 @@ def test_the_printed_output_of_a_named_command_is_read(command: str):
     assert fact in {entry.listing if isinstance(entry, Listed) else entry.field for entry in seen.found}, seen.reason
 
 
-def test_a_named_command_that_is_not_read_is_told_with_its_fact():
+def test_a_suggested_command_that_is_not_read_is_reported_with_its_field():
     """What no reader takes, a person writes down: the answer names the field."""
     assert set(READ) <= named()
     for command in named() - set(READ):

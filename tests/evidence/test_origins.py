@@ -30,7 +30,7 @@ OBSERVED = st.lists(
 @settings(max_examples=80, deadline=None)
 @given(OBSERVED, st.sampled_from(["nodes.virtual", "cluster.name", "nodes"]))
 def test_the_account_gives_the_deployments_facts_and_loses_no_observation(found, name: str):
-    """Each origin has the fact that the deployment has; every observation of the field stands in exactly one place."""
+    """Each origin has the deployment's fact, and every observation of the field appears exactly once."""
     deployment = assemble("d", found)
     result = origins(name, found)
     shown = [observation for origin in result.origins for observation in origin.observations] + list(result.stray)
@@ -46,7 +46,7 @@ def test_the_account_gives_the_deployments_facts_and_loses_no_observation(found,
         assert (origin.why_unknown is None) == (not isinstance(origin.fact, Unknown))
 
 
-def test_nobody_looked_and_two_sources_disagree_are_two_reasons():
+def test_missing_evidence_and_conflicting_sources_are_different_reasons():
     """An unknown fact says which of the reasons it is."""
     first, other = Observation("cluster.name", "a", Source("x", 1)), Observation("cluster.name", "b", Source("y", 1))
 
@@ -71,7 +71,7 @@ def test_a_name_that_is_neither_field_nor_listing_is_a_mistake_of_the_caller():
         origins("cluster.nme", [])
 
 
-def test_a_fact_that_has_sources_is_never_one_that_nobody_looked_at():
+def test_a_fact_with_sources_is_never_reported_as_lacking_evidence():
     """What follows from other facts names their places, known or not, and says why where it stays open."""
     said = [Observation("cluster.validated_on", "2019-02-01", Source("report", 1))]
     for number, day in enumerate(("2019-01-15", "2019-02-01", "2019-03-20")):

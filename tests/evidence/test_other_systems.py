@@ -45,6 +45,6 @@ def test_it_ends_the_old_system_of_each_node_that_it_may_be_of():
     assert still_known(b"Static hostname: n1\n") == ["n1", "n2"]
 
 
-def test_somebody_may_say_what_it_counts_as():
+def test_a_deployment_file_can_set_the_equivalent_release():
     """A release in a deployment file is not contradicted by a name that no table knows."""
     assert read_files({**OLD, "new.txt": OF_N1[0]}).deployment.listing("nodes").items[0].values[RELEASE] == "rhel-8"

@@ -21,12 +21,12 @@ NOT_READ = re.compile(
 
 
 def test_every_reader_has_its_row():
-    """A format without a row would be one that nobody knows how far to believe."""
+    """Each reader has a row that shows how it was tested."""
     assert set(ROWS) == {open_reader(module).READER.name for module in READERS}
 
 
 def test_a_reader_without_a_real_sample_says_so_itself():
-    """What the page calls documentation, the docstring does too: no sample was at hand."""
+    """The docstring of a reader that was written from documentation says that there is no sample."""
     for module in READERS:
         reader = open_reader(module)
         words = " ".join((reader.__doc__ or "").split())

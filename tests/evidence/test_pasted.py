@@ -16,7 +16,7 @@ CASES = yaml.safe_load(Path(__file__).with_name("pasted.yaml").read_text())
 
 @pytest.mark.parametrize("name", CASES)
 def test_a_pasted_text_gives_what_it_proves_and_no_more(name):
-    """What stands in a text is read whatever is around it, and an output that shows a part never stands for the whole."""
+    """Output is read regardless of the surrounding text, and partial output is never treated as complete."""
     found = facts("pasted.txt", CASES[name]["text"].encode())
     said = {f"{field}={' '.join(value) if isinstance(value, tuple) else value}" for field, value in found}
 

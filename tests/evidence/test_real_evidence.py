@@ -27,7 +27,7 @@ KNOWN_FORMATS = {
 
 @pytest.mark.parametrize("file", FILES, ids=[str(path.relative_to(EVIDENCE)) for path in FILES])
 def test_every_file_is_read_or_listed_with_a_reason(file):
-    """A file gives facts or stands in `unread` with a sentence; it takes seconds at most."""
+    """A file gives facts or is listed in `unread` with a reason, within seconds."""
     started = time.monotonic()
     reading = read_evidence([file])
 
@@ -38,14 +38,14 @@ def test_every_file_is_read_or_listed_with_a_reason(file):
 
 @pytest.mark.parametrize(("folder", "count"), KNOWN_FORMATS.items())
 def test_the_formats_that_are_promised_are_read(folder, count, shared):
-    """The folders whose format has a reader are read whole."""
+    """Folders in a supported format are read completely."""
     reading = read_evidence([shared / "evidence" / folder])
 
     assert len(reading.read) >= count, reading.unread
 
 
-def test_the_whole_folder_at_once_is_read_too(shared):
-    """All evidence as one absurd deployment: everything is read or listed, and disagreements are facts nobody knows."""
+def test_the_entire_folder_can_be_read_at_once(shared):
+    """With all evidence as one deployment, every file is read or listed, and conflicts become unknown facts."""
     reading = read_evidence([shared / "evidence"])
 
     assert len(reading.read) + len(reading.unread) == len(FILES)

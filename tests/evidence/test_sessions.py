@@ -26,7 +26,7 @@ def facts(text: bytes) -> set[tuple[object, ...]]:
 
 
 def test_each_output_goes_to_its_reader_and_two_machines_stay_two():
-    """What the prompt names is the machine; what nobody reads is counted, with its command."""
+    """The prompt identifies the machine, and unrecognised lines are counted with their command."""
     seen = look_into(Evidence("a.txt", TERMINAL))
     packs = {
         observation.item: (observation.value, observation.source.line)

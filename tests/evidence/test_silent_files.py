@@ -1,11 +1,11 @@
-"""Files that a reader knew and found nothing in: they are read, and the reports say that they hold no fact."""
+"""Recognised files without facts count as read, and reports mark them."""
 
 from supportable.cli import main
 from supportable.evidence.read import gather
 
 
-def test_a_file_that_holds_no_fact_is_told_and_not_passed_over(tmp_path, capsys):
-    """A reader that knew a file and found nothing in it has read it; whoever handed it over is told that it says nothing."""
+def test_a_file_without_facts_is_reported(tmp_path, capsys):
+    """A recognised file without facts is listed as read and marked as having no facts."""
     (tmp_path / "plan.xml").write_text("<Objs><Obj RefId='0'><TN RefId='0'><T>Win32_PowerPlan</T></TN></Obj></Objs>")
     (tmp_path / "core.xml").write_text("<Objs><S>Server Core</S></Objs>")
 

@@ -46,7 +46,7 @@ WRAPPINGS: dict[str, Callable[[str], bytes]] = {
 
 @pytest.mark.parametrize("wrapping", WRAPPINGS)
 @pytest.mark.parametrize("name", TEXTS)
-def test_a_wrapped_text_says_what_it_said(name: str, wrapping: str):
+def test_wrapped_text_gives_the_same_facts(name: str, wrapping: str):
     """The facts and the lines they are cited by are those of the bare text."""
     bare, around = TEXTS[name], unwrapped(Evidence(name, WRAPPINGS[wrapping](TEXTS[name].decode())))
 
@@ -62,7 +62,7 @@ def test_xml_in_utf_16_is_read_whatever_its_first_line_declares():
 
 @pytest.mark.parametrize("data", [b"", b"\n", b"\0\1", b"a\n> b\nc\n", b"1 a\n3 b\n9 c\n", b"  a\nb\n", b"<a>\xc2\xa0</a>"])
 def test_what_has_nothing_around_it_is_left_alone(data: bytes):
-    """A few marks, numbers that do not go on, and blanks of some lines belong to the text; it is not even copied."""
+    """A few quote marks, non-consecutive numbers and partial indentation are part of the text, which is not even copied."""
     evidence = Evidence("a", data)
 
     assert unwrapped(evidence) is evidence

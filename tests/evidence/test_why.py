@@ -12,7 +12,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 
 @pytest.fixture
 def bundle(tmp_path):
-    """A bundle of one node of two sources that disagree, a name that is translated, and a file nobody can read."""
+    """A one-node bundle with two conflicting sources, a mapped name, and an unrecognised file."""
     for name, text in (
         ("commands/hostnamectl.txt", " Static hostname: n1\n  Virtualization: kvm\n"),
         ("commands/virt-what.txt", "vmware\n"),
@@ -31,7 +31,7 @@ def told(capsys, *arguments: object) -> str:
 
 
 def test_two_sources_that_disagree_are_both_shown(bundle, capsys):
-    """The fact is unknown, each source stands with its value, its line and its reader, and the account says how to get it."""
+    """The fact is unknown; the report shows each source's value, line and reader, and how to find the value."""
     text = " ".join(told(capsys, "nodes.hypervisor", bundle).split())
 
     assert "nodes.hypervisor of n1: unknown, because these sources disagree" in text
@@ -53,14 +53,14 @@ def test_a_hypervisor_under_a_physical_machine_is_shown_with_both_places(tmp_pat
 
 
 def test_the_list_of_facts_shows_both_sources_of_a_machine_too(bundle, capsys):
-    """A disagreement about a node stands in `facts` as one about the cluster does: with both values and both places."""
+    """`facts` shows a conflict about a node like one about the cluster, with both values and both sources."""
     assert main(["facts", str(bundle)]) == 0
     text = " ".join(capsys.readouterr().out.split())
 
     assert "n1: sources disagree: `kvm` in b/commands/hostnamectl.txt:2 (Virtualization); `vmware` in b/commands/virt-what.txt:1" in text
 
 
-def test_a_translated_name_stands_with_what_was_written_and_by_whom(bundle, capsys):
+def test_a_mapped_name_is_shown_with_its_original_text_and_its_table(bundle, capsys):
     """Which table of names, and which source in it; and why a file without a name belongs to this machine."""
     text = " ".join(told(capsys, "nodes.os.release", bundle).split())
 
@@ -70,7 +70,7 @@ def test_a_translated_name_stands_with_what_was_written_and_by_whom(bundle, caps
     assert "How to find it" not in text.partition("The list of nodes")[0]
 
 
-def test_what_nobody_looked_at_says_so_with_and_without_evidence(bundle, capsys):
+def test_a_field_without_evidence_is_reported_as_such(bundle, capsys):
     """Without a path the account says what the field is and how to get it."""
     for paths in ((), (bundle,)):
         text = " ".join(told(capsys, "cluster.quorum", *paths).split())

@@ -49,7 +49,7 @@ def test_the_page_has_what_is_read(found, documents):
     assert PAGE.read_text() == whole
 
 
-def test_nearly_all_wrapped_texts_say_what_they_said_and_none_says_more(found):
+def test_nearly_all_wrapped_texts_give_the_same_facts_and_none_gives_more(found):
     """95 in 100 give the same facts, a cut text but for those of its lost line, and none gives another."""
     every = [state for row in found.values() for state in row.values()]
     kept = [state for wrapping, row in found.items() if wrapping not in CUTS for state in row.values()]

@@ -1,4 +1,4 @@
-"""Attestations have an age, and a complete validation covers the changes of the days before it and no others."""
+"""Attestations have an age, and a full validation covers only changes made on earlier dates."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ DAYS = st.dates(date(2020, 1, 1), date(2020, 1, 6)).map(str)
     st.lists(DAYS, max_size=2),
 )
 def test_a_complete_run_covers_the_changes_before_it(changes, runs):
-    """What somebody said of a change stays; otherwise a run of a later day is a full run after it, any other day leaves it open."""
+    """A stated value is preserved; otherwise a run on a later date is a full run, and any other date gives unknown."""
     observations = [Observation("cluster.validated_on", day, REPORT) for day in runs]
     for number, (made, said) in enumerate(changes):
         observations.append(Observation("changes.change", "node-added", SOURCE, f"change {number}"))
@@ -46,8 +46,8 @@ def test_a_complete_run_covers_the_changes_before_it(changes, runs):
 
 
 @given(DAYS, DAYS)
-def test_the_age_is_counted_to_the_day_judged_for(made, as_of):
-    """An attestation with a day has an age on every day; one without a day, or of which sources disagree, has none."""
+def test_the_age_is_counted_to_the_evaluation_date(made, as_of):
+    """A dated attestation always has an age; an undated or disputed one has none."""
     told = [Observation("cluster.validation", "passed", REPORT), Observation("cluster.validated_on", made, REPORT)]
 
     (age,) = ages(assemble("sample", told).facts, as_of)

@@ -98,7 +98,7 @@ def test_a_newer_complete_list_takes_back_what_the_old_one_implied():
     assert values(after) == values(read(WSFC))
 
 
-def test_nobody_is_a_third_party_to_itself():
+def test_a_vendor_is_not_a_third_party_to_itself():
     """A vendor's own products, what it ships, and a cloud's hypervisor are left out."""
     cluster = "cluster: Pacemaker\nuses: [drbd]\nnodes: [{name: a, os: %s, hypervisor: KVM}]"
 

@@ -37,8 +37,8 @@ def solution(vendor: str, contracts: str) -> Deployment:
 
 
 @pytest.mark.parametrize("vendor", PRODUCTS)
-def test_each_vendor_in_the_solution_is_asked_for_until_its_contract_ends(vendor):
-    """The recommendation is followed to the last day of a vendor's contract, and not on the day after."""
+def test_each_vendors_contract_counts_until_its_end_date(vendor):
+    """The recommendation is met on the end date of a vendor's contract, but not on the day after."""
     others = "" if vendor == "hardware-vendor" else "{party: hardware-vendor}, "
     deployment = solution(vendor, f"{others}{{party: {vendor}, until: 2009-06-30}}")
 

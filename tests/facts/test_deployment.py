@@ -10,7 +10,7 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Absent, Known, Listed, 
 A, B = Source("b/a/one.xml", 3), Source("b/b/two.xml", 5)
 
 
-def test_agreeing_sources_are_all_kept():
+def test_all_agreeing_sources_are_cited():
     """Two sources of one value make one known fact that names both."""
     made = assemble("d", [Observation("cluster.service", "mscs", A), Observation("cluster.service", "mscs", B)])
 
@@ -54,7 +54,7 @@ def test_a_machine_is_one_whatever_its_file_calls_it():
 
 
 def test_a_file_that_names_no_machine_is_about_the_one_named_beside_it():
-    """The nearest folder with exactly one named machine decides; where two are named equally near, the fact is nobody's."""
+    """The nearest folder with exactly one named machine decides; with two equally near, the fact is unassigned."""
     named = [Observation("nodes.virtual", True, A, "EXN1"), Observation("nodes.virtual", True, B, "EXN2")]
     beside = Observation("nodes.domain_role", "member-server", Source("b/a/sub/three.xml", 1), THIS_MACHINE)
     between = Observation("nodes.domain_role", "member-server", Source("b/four.xml", 1), THIS_MACHINE)
@@ -78,7 +78,7 @@ def test_a_file_that_names_no_machine_is_about_the_one_named_beside_it():
     ],
 )
 def test_a_folder_that_has_the_name_of_a_node_names_it(file: str, owner: str | None):
-    """The innermost folder called like a listed node tells whose its files are, but for what a file there says itself; no other does."""
+    """Files belong to the innermost folder with a listed node's name, unless a file in it names another node."""
     told = Observation("nodes.domain_role", "member-server", Source(file, 1), THIS_MACHINE)
     named = Observation("nodes.virtual", True, Source("report/named/n2/hostname.txt", 1), "other")
     made = assemble("d", [told, Listed("nodes", ("n1", "n2"), Source("report/cib.xml", 1)), *([named] if owner == "other" else [])])
@@ -108,7 +108,7 @@ def test_secrets_in_texts_do_not_become_facts():
 
 
 def test_a_file_that_names_no_machine_makes_no_machine_beside_a_list():
-    """A list of several machines leaves the fact nobody's, a list of one makes it that one's; without any it is one machine's."""
+    """With several listed machines the fact is unassigned, with one it is that machine's, and with none it is an unnamed machine's."""
     beside = Observation("nodes.domain_role", "member-server", A, THIS_MACHINE)
 
     assert assemble("d", [beside, Listed("nodes", ("n1", "n2"), B)]).unattributed == (beside,)

@@ -1,4 +1,4 @@
-"""Facts that follow from facts: what somebody said wins, and each names what it rests on."""
+"""Derived facts cite their sources, and stated facts take precedence."""
 
 from __future__ import annotations
 
@@ -56,8 +56,8 @@ def test_what_follows_by_definition_is_known(said, follows):
     assert {field: value(deployment, field) for field in follows} == follows
 
 
-def test_a_fact_that_somebody_gave_wins():
-    """What follows never takes the place of what was said."""
+def test_a_stated_fact_wins():
+    """A derived fact never replaces a stated one."""
     deployment = made(("workload.topology", "database-availability-group"), ("cluster.service", "expresscluster"))
 
     assert deployment.fact("cluster.service") == Known("expresscluster", (Source("a.yaml", 2),))

@@ -1,4 +1,4 @@
-"""An entry of the cache is found only while its sources are unchanged and nobody else can have written it."""
+"""A cache entry is used only while its sources are unchanged and no other user can have written it."""
 
 from __future__ import annotations
 

@@ -108,7 +108,7 @@ def test_an_asset_tag_is_taken_only_where_it_names_a_cloud(tag: str, taken: bool
 
 
 def test_the_first_way_that_answers_is_taken():
-    """A command that is missing, fails or writes nothing gives way to the next; one that answered is not asked again."""
+    """If a command is missing, fails or prints nothing, the next is tried; after a success, no further command runs."""
     (found,) = asked([item(Run("a.txt", ("no-such-command",)), sh("echo no >&2; exit 3"), sh(""), sh("echo yes"), sh("echo never"))])
 
     assert found.data == b"yes\n" and found.entry.outcome == "collected" and found.entry.name == "commands/a.txt"
@@ -146,7 +146,7 @@ def test_an_answer_with_another_exit_code_is_an_answer_where_the_table_says_so()
 
 
 def test_what_hangs_is_ended_with_its_children_and_the_rest_goes_on(tmp_path):
-    """At its limit the whole group is killed, the other form of the same question is not asked, and the next item is."""
+    """At the time limit the process group is killed, the item's alternatives are skipped, and the next item runs."""
     mark = tmp_path / "pids"
     hanging = sh(f"sleep 300 & echo $! > {mark}; sleep 300")
     started = time.monotonic()
@@ -164,7 +164,7 @@ def test_what_hangs_is_ended_with_its_children_and_the_rest_goes_on(tmp_path):
         pytest.fail("the child of the command that hung is still there")
 
 
-def test_a_file_stands_in_for_a_command_that_failed_and_both_are_told(tmp_path):
+def test_a_file_replaces_a_failed_command_and_both_are_reported(tmp_path):
     """The copy on disk is taken, and the manifest says instead of what."""
     (tmp_path / "cib.xml").write_text("<cib/>")
     found = asked([item(Run("cib.xml", ("sh", "-c", "exit 102")), Copy("/cib.xml"))], root=tmp_path)
@@ -177,7 +177,7 @@ def test_a_file_stands_in_for_a_command_that_failed_and_both_are_told(tmp_path):
 
 
 def test_a_pattern_takes_each_file_and_a_pipe_never_blocks(tmp_path):
-    """One entry a file, in order, never waiting for somebody to write."""
+    """Each file gets one entry, in order, and reading never waits for a writer."""
     (tmp_path / "bonding").mkdir()
     for name in ("bond1", "bond0"):
         (tmp_path / "bonding" / name).write_text(f"{name}: mode\n")

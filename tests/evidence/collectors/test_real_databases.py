@@ -45,7 +45,7 @@ def galera(node):
 
 @pytest.mark.parametrize(("start", "expected", "query"), [(start_patroni, patroni, "psql_version"), (start_galera, galera, "wsrep_status")])
 def test_a_real_cluster_is_known_from_its_bundles(start, expected, query, command):
-    """Product, release, topology and nodes are found with and without logging in, nothing of it is asked, and no password is kept."""
+    """Product, release, topology and nodes are found with and without a login, need no question, and no password is saved."""
     with servers() as lab:
         nodes = start(lab)
         facts, plain = expected(nodes[0]), nodes[0].collect()

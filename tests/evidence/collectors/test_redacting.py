@@ -1,4 +1,4 @@
-"""What is taken out of evidence before it is kept: every secret, and no fact."""
+"""Redaction removes every secret and no fact."""
 
 from __future__ import annotations
 

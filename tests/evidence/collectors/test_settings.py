@@ -1,4 +1,4 @@
-"""What is kept of configuration files that also hold passwords."""
+"""The settings that are collected from configuration files that can contain passwords."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ IN_PATRONI = (
 IN_GALERA = ("wsrep_sst_auth = backup:{}", "wsrep-sst-auth='a:{}'", "[sst]\nencrypt-key={}", "wsrep_on=ON # {}", "#wsrep_cluster_name={}")
 
 
-def test_no_password_stays_wherever_it_stands_and_lines_keep_their_numbers():
+def test_passwords_are_removed_everywhere_and_line_numbers_are_preserved():
     """Also in blocks, lists, comments and commands, where no name says that it is one."""
     for keep, setting, forms in ((patroni_settings, "scope: shop", IN_PATRONI), (galera_settings, "wsrep_cluster_name=shop", IN_GALERA)):
         for form in forms:
@@ -28,7 +28,7 @@ def test_no_password_stays_wherever_it_stands_and_lines_keep_their_numbers():
                 assert "geheim" not in kept and kept.split("\n").index(setting) == text.split(end).index(setting), form
 
 
-def test_a_value_is_kept_whole_or_not_at_all():
+def test_a_value_is_saved_completely_or_not_at_all():
     """Half a name would be a false fact."""
     address = 'wsrep_cluster_address = "gcomm://a,b?pc.wait_prim=no"'
 

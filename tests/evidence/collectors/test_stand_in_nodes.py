@@ -1,4 +1,4 @@
-"""The real collector on stand-ins for seven kinds of cluster, then `check`: what is found, what is still asked, and what never leaves."""
+"""Runs the collector on seven kinds of mock cluster, then `check`: the facts found, the remaining questions, and redaction."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def found_in(paths, product):
 
 
 @pytest.mark.parametrize("product", CLUSTERS)
-def test_nothing_is_asked_that_a_node_can_tell(product, tmp_path, command):
+def test_no_question_is_asked_that_a_node_can_answer(product, tmp_path, command):
     """With all bundles the facts are known; with one, the only further question names the other nodes."""
     nodes = stand_ins(product, tmp_path)
     collections = [node.collect(login=True) for node in nodes]

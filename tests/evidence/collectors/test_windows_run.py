@@ -70,7 +70,7 @@ def bundles(folder: Path) -> list[Path]:
 
 
 def summary(folder: Path) -> list[str]:
-    """Return what the collector said on the first node after it named the bundle."""
+    """Return the collector's output on the first node, after the bundle's name."""
     return (folder / "N1.log").read_text().partition("bundle: ")[2].splitlines()[1:]
 
 
@@ -95,7 +95,7 @@ def test_the_answer_is_supported_and_asks_only_what_a_node_cannot_see(collected:
 
 
 def test_an_unread_validation_report_is_named_among_the_assumptions(collected: Path, command):
-    """It comes first in the short answer, in place of "validation passed"."""
+    """It comes first in the short answer, instead of "validation passed"."""
     said = " ".join(command("check", *bundles(collected / "group-on-vsphere"), *DAY).stdout.split())
 
     assert "no failure in `Validation Report 2026.03.04 At 10.11.12`, whose result was not read" in said
@@ -125,7 +125,7 @@ def test_only_the_switch_signs_in_and_only_to_clustered_instances(collected: Pat
     assert "-Login" in summary(collected / "group-in-azure")[-1]
 
 
-def test_no_secret_or_serial_number_is_kept_and_times_have_no_culture(collected: Path):
+def test_no_secret_or_serial_number_is_saved_and_times_are_culture_invariant(collected: Path):
     """The nodes speak Finnish, Thai and Turkish, which have their own separators, years and capital letters."""
     kept = [file for file in collected.glob("*/supportable-*/**/*") if file.is_file()]
     times = [json.loads(file.read_text())["when"] for file in kept if file.name == "MANIFEST.json"]

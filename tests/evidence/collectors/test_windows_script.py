@@ -57,7 +57,7 @@ def test_the_script_is_powershell(parsed):
 
 
 def test_the_script_only_asks_and_writes_its_bundle(parsed):
-    """Every command and every call of .NET is on a short list; what writes stands where it was reviewed; no text is run as code."""
+    """Every command and .NET call is on an allow-list, writes occur only where reviewed, and no text is run as code."""
     commands = [text for node, text in parsed if node.type == "command_name"]
     calls = {text for node, text in parsed for text in re.findall(r"\[[\w.]+\]::\w+(?=\()", text) if node.type == "invokation_expression"}
 
@@ -177,7 +177,7 @@ def test_the_script_needs_nothing_newer_than_windows_powershell():
 
 
 def test_nothing_follows_from_what_a_list_lacks(tmp_path):
-    """Where one service could not be read, it may be the cluster service: the list says what is there, and not what is not."""
+    """An unreadable service may be the cluster service, so a partial list gives no absences."""
     services = ["EventLog", "RpcSs", *(f"S{number}" for number in range(60))]
     objects = "".join(
         f'<Obj RefId="{at}"><TN RefId="{at}"><T>System.ServiceProcess.ServiceController</T></TN><Props><S N="Name">{name}</S>'
@@ -196,6 +196,6 @@ def test_nothing_follows_from_what_a_list_lacks(tmp_path):
 
 
 def test_the_command_prints_the_script(capsys):
-    """On any system, whole, and nothing else."""
+    """The complete script, and nothing else, is printed on any system."""
     assert main(["collect", "--windows"]) == 0
     assert capsys.readouterr().out == windows_script()

@@ -1,4 +1,4 @@
-"""What people type is understood: in any way of writing, with everything that it names, and nothing is guessed."""
+"""Typed names are recognised in any spelling, with all the fields they mention, and nothing is guessed."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ NAMES = [
 
 
 def in_some_way(name: str, rng: random.Random) -> str:
-    """Write a name as people do: any case, blanks and hyphens more or less, a space before a number or none."""
+    """Vary a name as people do: case, spaces, hyphens, and the space before a number."""
     text = rng.choice([str, str.lower, str.upper, str.title])(name)
     space = rng.choice([" ", "  ", "-", "_"])
     return rng.choice(["", " "]) + text.replace(" ", space) + rng.choice(["", " "])
@@ -37,8 +37,8 @@ def same(field: str, value: str, found: object) -> bool:
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_every_name_is_understood_in_its_field_however_it_is_written(seed):
-    """Letter case, blanks and hyphens do not count: each name of the tables means its value where its field is written."""
+def test_every_name_is_recognised_in_its_field_in_any_spelling(seed):
+    """Case, spaces and hyphens are ignored: each name gives its value when written for its field."""
     rng = random.Random(seed)
     wrong = []
     for field, value, name in NAMES:
@@ -52,7 +52,7 @@ def test_every_name_is_understood_in_its_field_however_it_is_written(seed):
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_every_release_is_understood_after_every_name_of_its_system_or_product(seed):
+def test_every_release_is_recognised_after_every_name_of_its_system_or_product(seed):
     """`Linux Red Hat 9`, `RHEL9` and `red-hat-enterprise-linux-9` are one release, in its field and anywhere else."""
     rng = random.Random(seed)
     wrong = []
@@ -135,8 +135,8 @@ def test_two_possible_meanings_are_a_question_with_both(text, meanings):
     assert [next(iter(meaning.values())) for meaning in question.meanings] == meanings
 
 
-def test_the_places_of_all_words_are_kept():
-    """Each part of a sentence can be found again, understood or not."""
+def test_the_offsets_of_all_words_are_recorded():
+    """Each part of a sentence can be located, whether or not it was recognised."""
     text = "two EX servers, Contoso Suite on RHEL 9.4"
     made = understand(text)
 
@@ -154,7 +154,7 @@ def test_the_places_of_all_words_are_kept():
         ("VMwrae", "nodes.hypervisor", "vmware"),
     ],
 )
-def test_a_typing_mistake_is_mended_and_told(text, field, value):
+def test_a_typo_is_corrected_and_reported(text, field, value):
     """One letter too many, missing, wrong or swapped in a long word, where one name is that near."""
     made = understand(text)
 
@@ -171,7 +171,7 @@ def test_what_is_known_beside_a_release_decides_whose_it_is():
 
 
 def test_every_speaking_name_means_the_same_without_its_field():
-    """A name that stands for itself is understood in a sentence, unless the tables call it weak."""
+    """A standalone name is recognised in a sentence, unless the tables mark it as weak."""
     weak = {**index().words["weak"], **index().words["silent"], **index().words["linux"]}
     wrong = []
     for field, value, name in NAMES:
@@ -220,7 +220,7 @@ def test_a_release_belongs_to_the_product_that_a_reader_sees(text, release):
 
 @pytest.mark.parametrize("years", [("2012", "2012 R2"), ("2016", "2019", "2022"), ("2012 R2", "2016", "2019", "2022")])
 def test_a_list_of_releases_is_one_question_with_all_of_them(years):
-    """None of its members is taken for the release, and none is cut short."""
+    """None of its members is mistaken for the release, and none is truncated."""
     found = understand(", ".join(f"Windows Server {year}" for year in years[:-1]) + f" and Windows Server {years[-1]}")
 
     assert (found.fields, found.left) == ({}, ())

@@ -54,7 +54,7 @@ def service(name: str, status: str = "Running", machine: str = ".", nested: str 
 
 
 def whole_list(*more: str) -> bytes:
-    """A sample list of services long enough to be a whole one."""
+    """A sample service list that is long enough to count as complete."""
     return export(service("EventLog"), service("RpcSs"), *(service(f"svc{count}", "Stopped") for count in range(60)), *more)
 
 
@@ -94,7 +94,7 @@ def test_the_version_in_the_directory_names_the_release(version: str, release: s
     assert values(export(server(version)), "workload.release") == [release]
 
 
-def test_a_serial_number_is_not_taken_for_a_version():
+def test_a_serial_number_is_not_mistaken_for_a_version():
     """The directory adds 30000 to the build in serial numbers; read as a version, a 2019 server would become the latest."""
     assert facts(export(server("Version 15.2 (Build 30922.7)"))) == {}
 
@@ -121,14 +121,14 @@ def test_an_export_of_several_servers_gives_no_node_facts():
 
 
 def test_a_server_in_no_availability_group_is_known_to_be_in_none():
-    """`Nil` says that somebody looked; a value names a group; a missing property says nothing."""
+    """`Nil` means no group, a value names a group, and a missing property gives no fact."""
     assert values(export(obj(MAILBOX, '<Nil N="DatabaseAvailabilityGroup" />')), "workload.topology") == [ABSENT]
     assert values(export(obj(MAILBOX, enum("DatabaseAvailabilityGroup", "DAG1"))), "workload.topology") == ["database-availability-group"]
     assert values(export(obj(MAILBOX, text("Name", "EXN1"))), "workload.topology") == []
 
 
 def test_a_running_cluster_service_is_the_cluster_service():
-    """The observation stands at the line of the status and names the service."""
+    """The observation cites the line of the status and names the service."""
     found = [observation for observation in observations(export(service("ClusSvc"))) if observation.field == "cluster.service"]
 
     assert found == [Observation("cluster.service", "mscs", Source("sample.xml", 2, "Get-Service ClusSvc.Status"))]
@@ -137,7 +137,7 @@ def test_a_running_cluster_service_is_the_cluster_service():
 @pytest.mark.parametrize(
     ("name", "expected"), [("MSExchangeIS", ["exchange-server"]), ("msexchangeis", ["exchange-server"]), ("ClusSvc", [])]
 )
-def test_the_information_store_tells_the_product(name: str, expected: list[str]):
+def test_the_information_store_identifies_the_product(name: str, expected: list[str]):
     """A machine with this service has Exchange on it, whether the service runs there or waits on a passive node."""
     for status in ("Running", "Stopped"):
         assert values(export(service(name, status)), "workload.product") == expected
@@ -150,8 +150,8 @@ def test_a_stopped_cluster_service_is_neither_present_nor_absent():
     assert found == {"nodes.failover_clustering_installed": True}
 
 
-def test_a_whole_list_without_a_cluster_service_shows_that_there_is_none():
-    """Absence needs a list that is whole: long, with the services of every Windows, and with stopped services."""
+def test_a_complete_list_without_a_cluster_service_shows_that_there_is_none():
+    """Absence needs a complete list: long, with the standard Windows services, and with stopped services."""
     assert values(whole_list(), "cluster.service") == [ABSENT]
     assert values(export(service("EventLog"), service("RpcSs"), service("svc", "Stopped")), "cluster.service") == []
     running_only = export(service("EventLog"), service("RpcSs"), *(service(f"svc{count}") for count in range(60)))
@@ -171,7 +171,7 @@ def test_two_cluster_services_that_run_are_both_reported():
 
 
 def test_a_list_collected_from_elsewhere_belongs_to_the_machine_it_names():
-    """MachineName `.` is the machine of the collection; any other name is the machine asked."""
+    """MachineName `.` is the local machine; any other name is the queried machine."""
     assert [observation.item for observation in observations(export(service("ClusSvc")))] == [THIS_MACHINE, None]
     assert [observation.item for observation in observations(export(service("ClusSvc", machine="EXN2")))] == ["EXN2", None]
 
@@ -224,7 +224,7 @@ def test_caption_and_build_that_disagree_are_both_reported():
     assert found == ["windows-server-2016", "windows-server-2019"]
 
 
-def test_2003_and_2003_r2_are_told_apart_only_by_what_tells_them_apart():
+def test_2003_and_2003_r2_are_distinguished_only_by_their_description():
     """Both have one caption and one build; without OtherTypeDescription neither is claimed."""
     caption = "Microsoft(R) Windows(R) Server 2003, Enterprise Edition"
 
@@ -245,7 +245,7 @@ def computer(vendor: str, model: str, *more: str) -> bytes:
 
 
 def test_the_domain_role_is_read_from_its_number():
-    """5 and 4 are domain controllers, 3 a member, 2 stands alone; a workstation has no value here."""
+    """5 and 4 are domain controllers, 3 is a member and 2 is stand-alone; a workstation has no value."""
     roles = {role: values(computer("Contoso", "M1", number("DomainRole", role)), "nodes.domain_role") for role in range(6)}
 
     assert roles == {
@@ -289,7 +289,7 @@ def test_the_processors_of_a_virtual_machine_are_counted():
     assert values(computer("Contoso", "M1", count), "nodes.virtual_processors") == []
 
 
-def test_unified_messaging_is_told_by_its_own_property():
+def test_unified_messaging_is_read_from_its_own_property():
     """ServerRole of 2013 and later shows the Mailbox role alone, whatever else is on the server."""
     told = enum("ServerRole", "Mailbox")
 
@@ -300,7 +300,7 @@ def test_unified_messaging_is_told_by_its_own_property():
 
 
 def test_the_release_on_a_machine_is_that_of_its_own_export():
-    """One server tells its own release; of several no machine is known to be a node."""
+    """A single server gives its own release; with several, none is known to be a node."""
     assert values(export(server("Version 15.2 (Build 1544.4)")), "nodes.workload_release") == ["2019"]
     assert values(export(server(), server(name="EXN2")), "nodes.workload_release") == []
 
@@ -316,7 +316,7 @@ def test_the_release_on_a_machine_is_that_of_its_own_export():
     ],
 )
 def test_the_product_name_says_release_and_edition(value: str, release: list[str], edition: list[str]):
-    """The bare string of the registry value counts only if it is, as a whole, one that Windows writes."""
+    """An exported string counts only if it exactly matches a Windows registry value."""
     assert (values(export(f"<S>{value}</S>"), "nodes.os.release"), values(export(f"<S>{value}</S>"), "nodes.os.edition")) == (
         release,
         edition,
@@ -345,7 +345,7 @@ def test_another_type_with_the_same_properties_is_not_taken():
 
 
 def test_references_are_resolved_even_in_a_circle():
-    """`Ref` and `TNRef` point back, `Ref` even at the object it stands in; reading ends and the facts are there."""
+    """`Ref` and `TNRef` point back, `Ref` even to its enclosing object; reading terminates and finds the facts."""
     first = f'<Obj RefId="0"><TN RefId="0"><T>Deserialized.{MAILBOX}</T></TN><Props><Ref N="Me" RefId="0" /></Props></Obj>'
     second = '<Obj RefId="1"><TNRef RefId="0" /><Props><Ref N="DatabaseAvailabilityGroup" RefId="2" /></Props></Obj>'
     dag = '<Obj RefId="2"><ToString>DAG1</ToString></Obj>'
@@ -354,7 +354,7 @@ def test_references_are_resolved_even_in_a_circle():
     assert values(export(first, second, dag, circle), "workload.topology") == ["database-availability-group"]
 
 
-def test_a_reference_to_nothing_is_a_property_that_is_not_there():
+def test_a_dangling_reference_is_a_missing_property():
     """A dangling reference gives no observation; least of all the absence that `Nil` gives."""
     assert values(export(obj(MAILBOX, '<Ref N="DatabaseAvailabilityGroup" RefId="9" />')), "workload.topology") == []
 
@@ -566,7 +566,7 @@ GOLDEN = {
 
 @real
 @pytest.mark.parametrize("name", GOLDEN)
-def test_real_exports_say_what_they_said_when_they_were_read_by_eye(name: str):
+def test_real_exports_give_the_expected_facts(name: str):
     """The facts of Microsoft's own captured exports; no field has two values within one of them."""
     found = observations((EVIDENCE / name).read_bytes(), name)
 

@@ -1,4 +1,4 @@
-"""The reader of corosync.conf: its grammar, and that what is not written is not said."""
+"""The corosync.conf reader: its grammar, and that defaults are not reported."""
 
 from pathlib import Path
 
@@ -85,7 +85,7 @@ def test_corosync_is_not_pacemaker():
     assert "cluster.service" not in facts(SAMPLE)
 
 
-def test_what_is_not_written_is_not_said():
+def test_unset_values_are_not_reported():
     """Defaults differ by version, so an empty section gives the stack alone."""
     assert facts("totem {\n}\n") == {"cluster.stack": "corosync"}
 
@@ -117,7 +117,7 @@ def test_an_interface_without_an_address_is_no_link():
 
 @pytest.mark.parametrize(("written", "read_as"), [("udp", "udp"), ("sctp", "sctp"), ("carrier-pigeon", None)])
 def test_the_protocol_under_knet_is_read_where_it_is_set(written: str, read_as: str | None):
-    """`knet_transport` stands in an interface; a protocol that the field does not know is not reported."""
+    """`knet_transport` is set in an interface; an unknown protocol is not reported."""
     found = facts(SAMPLE.replace("ringnumber: 0", f"ringnumber: 0\n\t\tknet_transport: {written}"))
 
     assert found.get("cluster.knet_transport") == read_as
@@ -135,7 +135,7 @@ def test_a_quorum_device_is_counted_with_its_heuristics(inside: str, heuristics:
 
 @pytest.mark.parametrize("change", ["\t\tname: n2\n", "n2"])
 def test_a_node_without_a_name_leaves_no_list(change: str):
-    """An address is not taken for a name."""
+    """An address is not mistaken for a name."""
     assert all(isinstance(entry, Observation) for entry in read(SAMPLE.replace(change, "", 1)))
 
 
@@ -212,7 +212,7 @@ GOLDEN = {
 
 @real
 @pytest.mark.parametrize("name", GOLDEN)
-def test_real_files_say_what_they_said_when_they_were_read_by_eye(name: str):
+def test_real_files_give_the_expected_facts(name: str):
     """Four real files: their nodes have addresses only, so none lists its nodes."""
     assert facts((EVIDENCE / name).read_bytes()) == GOLDEN[name]
 

@@ -27,7 +27,7 @@ def test_real_keys_say_what_was_read_in_them_by_eye():
 @real
 @pytest.mark.parametrize("number", [1, 2, 6])
 def test_a_part_of_the_keys_says_nothing_of_the_rest(number: int):
-    """Insights keeps a few keys: nothing is concluded from those that are not there."""
+    """Insights saves only a few keys, so nothing is inferred from missing ones."""
     assert read_real("insights-core", f"corosync_cmapctl__COROSYNC_CONTENT_{number}.txt") == {"cluster.stack": "corosync"}
 
 
@@ -41,14 +41,14 @@ def test_the_keys_name_the_machine_they_come_from():
     assert found["cluster.token_timeout_ms"] == 3000
 
 
-def test_a_token_that_is_set_is_told_rather_than_the_one_in_use():
+def test_the_configured_token_is_preferred_to_the_effective_one():
     """corosync adds to the token for each further node: the configuration's value is the one that its file has too."""
     assert said("corosync_cmapctl", CMAP + b"totem.token (u32) = 5000\n")["cluster.token_timeout_ms"] == 5000
 
 
 @real
 def test_a_real_quorum_status_with_a_damaged_heading_is_read_up_to_it():
-    """What stands under a heading that is not known is not believed, and the file is listed with the line."""
+    """Lines under an unknown heading are ignored, and the file is listed with that line."""
     found = gather([EVIDENCE / "insights-core" / "pcs_quorum_status__PCS_QUORUM_STATUS_INVALID.txt"])
 
     assert [(observation.field, observation.value) for observation in found.observations] == [
@@ -112,6 +112,6 @@ DEVICE = "Device:\n  votes: 1\n  Model: net\n    algorithm: ffsplit\n    host: q
         ("Options:\n  wait_for_all: 1\n", {}),
     ],
 )
-def test_pcs_quorum_config_tells_of_a_device(text: str | bytes, expected: dict[str, object]):
+def test_pcs_quorum_config_shows_a_device(text: str | bytes, expected: dict[str, object]):
     """A model has an algorithm and a host (corosync-qdevice(8)); nothing marks the end of a text without a device."""
     assert said("pcs_quorum_config", text) == expected

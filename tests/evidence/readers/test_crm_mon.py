@@ -33,7 +33,7 @@ def facts(data: bytes) -> dict[str, object]:
     return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(data)}
 
 
-def test_the_summary_tells_stack_version_quorum_and_options():
+def test_the_summary_gives_stack_version_quorum_and_options():
     """What runs is read from the summary, each at its own line; remote nodes are not members."""
     assert facts(output()) == {
         "cluster.service": "pacemaker",
@@ -59,8 +59,8 @@ def test_without_a_controller_quorum_and_version_are_not_known():
 @pytest.mark.parametrize(
     ("number", "nodes"), [(5, NODES), (0, ""), (3, NODES.replace("remote", "new")), (3, NODES.replace('name="n2"', ""))]
 )
-def test_a_shortened_list_of_nodes_is_not_the_whole_list(number: int, nodes: str):
-    """Fewer nodes than the summary counts, a kind nobody knows or a node without a name leave no list."""
+def test_a_shortened_node_list_is_not_complete(number: int, nodes: str):
+    """Fewer nodes than the summary counts, an unknown node type or an unnamed node give no list."""
     assert "nodes" not in facts(output(number=number, nodes=nodes))
 
 
@@ -93,7 +93,7 @@ def test_fencing_devices_are_counted_where_all_resources_are_shown(number: str |
 
 
 def test_results_of_other_tools_are_left_alone():
-    """A result without summary is recognised only when it was asked of crm_mon, and then says nothing."""
+    """A result without a summary is recognised only if it came from crm_mon, and then has no facts."""
     assert not READER.recognises(Evidence("a", b'<pacemaker-result request="crmadmin --nodes"><nodes/></pacemaker-result>'))
     assert (
         facts(b'<pacemaker-result request="crm_mon --output-as xml"><status code="102" message="Not connected"/></pacemaker-result>') == {}

@@ -52,8 +52,8 @@ def facts(text: str | bytes) -> dict[str, object]:
     return {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in read(text)}
 
 
-def test_sysinfo_tells_the_package_and_the_release_of_the_machine():
-    """The file does not name its machine; the C library's distribution tells the release, not the service pack."""
+def test_sysinfo_gives_the_package_and_the_release_of_the_machine():
+    """The file has no host name; the C library's distribution gives the release, not the service pack."""
     assert facts(SYSINFO) == {
         "nodes.cluster_stack_version": "2.1.5+20221208.a3f44794f-150500.6.17.1",
         "nodes.os.release": "sles-15",
@@ -71,7 +71,7 @@ def test_sysinfo_tells_the_package_and_the_release_of_the_machine():
         ("Red Hat Enterprise Linux 9.2 (Plow)", "rhel-9", None, 2),
     ],
 )
-def test_the_distribution_line_tells_the_service_pack(words: str, release: str, pack: int | None, minor: int | None):
+def test_the_distribution_line_gives_the_service_pack(words: str, release: str, pack: int | None, minor: int | None):
     """A service pack, a minor release or SLES for SAP is reported only where it is written."""
     found = facts("#####Cluster related packages:\n#####System info:\nDistribution: " + words + "\n")
 
@@ -93,7 +93,7 @@ def test_debian_packages_are_read():
     assert facts("#####Cluster related packages:\npacemaker 2.0.1-5+deb10u2\n") == {"nodes.cluster_stack_version": "2.0.1-5+deb10u2"}
 
 
-def test_crm_mon_tells_stack_quorum_version_and_members():
+def test_crm_mon_gives_stack_quorum_version_and_members():
     """Online, offline and troubled members add up to the configured nodes."""
     assert facts(MONITOR) == {
         "cluster.service": "pacemaker",
@@ -105,13 +105,13 @@ def test_crm_mon_tells_stack_quorum_version_and_members():
 
 
 def test_remote_nodes_leave_no_list_of_members():
-    """Configured nodes include remote ones, which stand in a list of their own."""
+    """Configured nodes include remote ones, which are listed separately."""
     assert all(isinstance(entry, Observation) for entry in read(MONITOR.replace("OFFLINE: [ n3 ]", "RemoteOnline: [ n3 ]")))
 
 
 @pytest.mark.parametrize(("text", "line"), [("#####Cluster info:\nCoro", 2), (SYSINFO.replace("Linux\n", "\0\n"), 10)])
 def test_damage_is_named_with_its_line(text: str, line: int):
-    """A report that breaks off before its packages, or that is not text, is unreadable."""
+    """A report that ends before its packages, or that is binary, is unreadable."""
     with pytest.raises(UnreadableEvidence) as caught:
         read(text)
     assert caught.value.place is not None
@@ -120,7 +120,7 @@ def test_damage_is_named_with_its_line(text: str, line: int):
 
 @real
 def test_a_real_report_says_what_was_read_in_it_by_eye():
-    """The crm report of a SLES 15 SP1 cluster: its sysinfo does not tell the service pack."""
+    """The sysinfo of this SLES 15 SP1 crm report does not show the service pack."""
     report = EVIDENCE / "crmsh" / "crm-report-sles15sp1"
 
     assert facts((report / "sysinfo.txt").read_bytes()) == {
@@ -156,7 +156,7 @@ def test_pcs_status_is_read_in_both_forms(name: str, version: str, nodes: tuple[
 
 
 @real
-def test_a_report_whose_nodes_differ_tells_of_each_node(tmp_path):
+def test_a_report_whose_nodes_differ_gives_facts_for_each_node(tmp_path):
     """What differs between nodes lies in a folder a node, named after it: release and packages are known of both."""
     report = tmp_path / "report"
     shutil.copytree(EVIDENCE / "crmsh" / "crm-report-sles15sp1", report)

@@ -106,7 +106,7 @@ def test_every_layout_gives_the_same_facts():
 
 
 def test_results_that_follow_each_other_are_each_read():
-    """A second result is not taken for rows of the first."""
+    """A second result is not mistaken for rows of the first."""
     expected = {"all nodes": ["A", "B"], "replicas": 3, "cluster.witness.kind": "file-share"}
     both = {layout: [*lines, "", *layouts(MEMBERS)[layout], ""] for layout, lines in layouts(REPLICAS).items()}
 
@@ -133,7 +133,7 @@ def test_a_part_of_a_result_gives_no_count_and_no_complete_list():
         assert found.get("cluster.witness.kind") is not ABSENT, lines
 
 
-def test_the_line_that_kept_a_list_from_being_complete_is_named():
+def test_the_line_that_made_a_list_incomplete_is_reported():
     """The reason says where to look."""
     (unread,) = read_files({"a.txt": b"member_name\tmember_type_desc\nA\tCLUSTER_NODE\n...\n"}).unread
 
@@ -202,7 +202,7 @@ def test_build_9200_counts_only_from_a_server_that_knows_later_windows():
 
 
 def test_a_node_that_is_known_by_address_and_by_name_counts_once():
-    """Addresses give way to names, and still tell how many nodes there are."""
+    """Names replace addresses, which still give the number of nodes."""
     configured = "[galera]\nwsrep_cluster_address=gcomm://10.0.0.1,10.0.0.2,10.0.0.3\n"
     shown = "wsrep_incoming_addresses\t10.1.0.1:3306,10.1.0.2:3306,10.1.0.3:3306\n"
     machine = "Static hostname: a\nOperating System: Ubuntu 22.04.1 LTS\n"
@@ -221,8 +221,8 @@ def test_a_node_that_is_known_by_address_and_by_name_counts_once():
         ("HDB version info:\n  version: 2.00.030.00.1522210459\n", "this support package stack of SAP HANA 2.0 ended."),
     ],
 )
-def test_an_end_is_told_of_what_ended_and_only_with_a_day_that_is_known(command, tmp_path, text: str, said: str):
-    """The end of a release without a service pack is not the release's, and the date of a source is no last day."""
+def test_end_of_support_is_reported_for_the_right_level_and_only_with_a_known_date(command, tmp_path, text: str, said: str):
+    """End of support without a service pack is not that of the release, and a source's date is not an end date."""
     (tmp_path / "version.txt").write_text(text)
 
     assert said in " ".join(command("check", str(tmp_path / "version.txt"), "--as-of", "2026-12-26").stdout.split())

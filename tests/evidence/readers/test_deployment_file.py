@@ -93,7 +93,7 @@ def test_json_is_read_like_yaml():
         ("- cluster", "d.yaml:1:1", "a deployment file must be a mapping"),
     ],
 )
-def test_a_mistake_is_named_with_its_place_and_what_to_do(text, place, part):
+def test_an_error_is_reported_with_its_location_and_a_hint(text, place, part):
     """Each mistake gives one problem with file, line and column, and a hint on a second line."""
     found = problems(text)
 
@@ -103,7 +103,7 @@ def test_a_mistake_is_named_with_its_place_and_what_to_do(text, place, part):
     assert "\nhint: " in found[0]
 
 
-def test_all_mistakes_are_told_at_once():
+def test_all_errors_are_reported_at_once():
     """Three mistakes give three problems, in the order of the file."""
     found = problems("cluster: {servise: mscs}\nworkload: {service_pack: x}\nnodes: 3")
 
@@ -113,7 +113,7 @@ def test_all_mistakes_are_told_at_once():
 @settings(max_examples=150)
 @given(st.data())
 def test_no_damage_gives_anything_but_a_deployment_or_problems(data):
-    """Any damaged deployment file is read, or refused with problems that name a place."""
+    """Any damaged deployment file is either read or rejected with problems that have a location."""
     text = bytearray(SAMPLE)
     for _ in range(data.draw(st.integers(1, 4))):
         place = data.draw(st.integers(0, len(text) - 1))
@@ -155,8 +155,8 @@ Knoten:
 """
 
 
-def test_names_that_people_use_are_understood_in_keys_and_values():
-    """A text gives every field that it names, each with its line; blanks, hyphens and case of a key do not count."""
+def test_common_names_are_recognised_in_keys_and_values():
+    """A text sets every field that it mentions, each with its line; spaces, hyphens and case in keys are ignored."""
     made = read(TYPED)
     nodes = {item.name: item.values for item in made.listing("nodes").items}
 
@@ -189,8 +189,8 @@ def test_names_that_people_use_are_understood_in_keys_and_values():
     assert made.fact("workload.topology").sources[0].line == 3
 
 
-def test_what_was_understood_is_kept_with_its_words():
-    """Each text that was typed is kept once, with what it was taken for; what nobody understands keeps its words."""
+def test_interpretations_are_recorded_with_the_typed_words():
+    """Each typed text is recorded once with its interpretation; unrecognised words are recorded as typed."""
     made = read(
         "workload: Contoso Suite\nnodes: [{name: a, os: RHEL 9.4}, {name: b, os: RHEL 9.4}, {name: c, os: Windows Server 2016/2019}]"
     )
@@ -228,7 +228,7 @@ def test_json_has_every_character():
     assert read('{"cluster": {"name": "a \\ud83d b \\ude00"}}').values["cluster.name"] == "a \ufffd b \ufffd"
 
 
-def test_what_is_said_of_all_nodes_holds_for_each():
+def test_a_value_for_all_nodes_applies_to_each():
     """A system that is named with the product is that of every node, unless the node says another: then both lines are shown."""
     text = "workload: SQL Server 2022 on Windows Server 2022\nnodes:\n  - a\n  - b\n"
 

@@ -70,13 +70,13 @@ def test_the_build_that_people_ask_about():
 
 @pytest.mark.parametrize("text", ["15.1.225.16", "15.2.196.0", "15.2.1749.1", "15.0.1498.2", "15.2.3000.1", "14.3.514.0", "16.0.1.1"])
 def test_a_build_that_no_table_names_gives_no_update(text):
-    """A preview, a build between two updates and one after the last are never taken for their neighbours."""
+    """A preview, a build between two updates and one after the last are never mistaken for their neighbours."""
     assert (build(text).cumulative_update, build(text).update_rollup) == (None, None)
 
 
 @given(st.tuples(st.sampled_from([0, 1, 2]), st.integers(0, 29999), st.integers(0, 99)))
 def test_an_update_is_claimed_for_builds_of_the_tables_only(numbers):
-    """Whatever the numbers, an update is claimed only where the first three stand in the table, and then the table's."""
+    """An update is reported only if the first three numbers are in the table, and it then matches the table."""
     minor, number, revision = numbers
     table = {build(text)[:3]: (release, 0 if update == "RTM" else int(update[2:])) for release, update, text in NAMED}
     made = ExchangeBuild(15, minor, number, revision)

@@ -116,7 +116,7 @@ def test_a_build_number_needs_a_server_to_become_a_release():
     ],
 )
 def test_a_version_before_6_2_is_what_windows_is(system: str, roles: str, expected: tuple[object, ...]):
-    """From 6.2 on a program may be told an older version; before, it is the machine's own, and a server's if more than tools are on it."""
+    """From 6.2 on, Windows can report an older version. Earlier versions are accurate, and are servers if they have more than the tools."""
     entries = run(f"[0] The following roles are installed: {roles} ")
     found = facts(log(*(entry.replace("6.2.9200.0", system) for entry in entries)))
 
@@ -176,7 +176,7 @@ def test_of_several_runs_the_last_word_counts():
 
 
 def test_after_a_completed_removal_there_is_no_product():
-    """An uninstallation that completed takes back what earlier runs said about the product."""
+    """A completed uninstallation invalidates the product facts from earlier runs."""
     assert facts(log(*run(COMPLETED), *run("[0] The locally installed version is 15.2.922.7.", COMPLETED, mode="Uninstall"))) == {}
 
 
@@ -198,8 +198,8 @@ def test_a_log_that_names_no_server_is_about_the_machine_it_came_from():
 
 
 @pytest.mark.parametrize(("role", "expected"), [("3", "contoso.com"), ("5", "contoso.com"), ("2", None), ("", None)])
-def test_the_domain_is_told_of_a_machine_that_is_in_one(role: str, expected: str | None):
-    """The setting holds a workgroup on a machine that stands alone, so it needs the role beside it."""
+def test_the_domain_is_reported_only_for_a_domain_member(role: str, expected: str | None):
+    """On a stand-alone machine the setting holds a workgroup, so the role is needed too."""
     assert facts(log(*run(setting("ComputerDomain", "Contoso.com"), setting("DomainRole", role)))).get("nodes.domain") == expected
 
 
@@ -211,7 +211,7 @@ def test_the_machine_is_known_by_its_name():
 
 
 def test_no_user_name_is_observed():
-    """The user who ran Setup stands in the log and in no observation."""
+    """The user who ran Setup appears in the log but in no observation."""
     assert "somebody" not in repr(observations(log(*run(setting("DomainRole", "3"), COMPLETED))))
 
 
@@ -223,7 +223,7 @@ def test_utf_16_is_read_as_well():
 
 
 def test_a_log_cut_before_its_version_is_unreadable():
-    """A log that never names a setup version is damaged, and that is said with a place."""
+    """A log without a Setup version is reported as damaged, with a location."""
     with pytest.raises(UnreadableEvidence) as raised:
         observations(log("[0] Starting Microsoft Exchange Server 2019 Setup"))
 
@@ -277,7 +277,7 @@ GOLDEN = {
 
 @real
 @pytest.mark.parametrize("name", GOLDEN)
-def test_real_logs_say_what_they_said_when_they_were_read_by_eye(name: str):
+def test_real_logs_give_the_expected_facts(name: str):
     """The facts of Microsoft's own sample logs, compared with the lines themselves."""
     found = observations((LOGS / name).read_bytes())
     machines = {observation.item for observation in found if observation.field.startswith("nodes")}
@@ -289,7 +289,7 @@ def test_real_logs_say_what_they_said_when_they_were_read_by_eye(name: str):
 
 @real
 def test_every_real_log_is_read_and_cites_lines_that_exist():
-    """Each observation of each real log stands at a line of that log, and each value fits its field."""
+    """Each observation from a real log cites a line of that log, and each value is valid for its field."""
     logs = sorted(LOGS.glob("*.log"))
     assert len(logs) > 10
     for path in logs:

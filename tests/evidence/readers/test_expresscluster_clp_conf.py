@@ -56,7 +56,7 @@ def test_every_encoding_gives_the_same_facts(encoding: str, codec: str, declared
     assert [entry.source.line for entry in read(data)] == [7, 8, 11]
 
 
-def test_nothing_else_is_kept():
+def test_nothing_else_is_extracted():
     """Mail addresses, passwords and network addresses are skipped."""
     assert not [secret for secret in ("example.org", "hunter2", "192.0.2.1") if secret in repr(read(sample()))]
 
@@ -77,7 +77,7 @@ def test_a_server_without_a_name_leaves_no_list():
     ],
 )
 def test_damage_is_named_with_its_line(data: bytes, line: int):
-    """Bytes that are not in the declared encoding, an encoding nobody expects and a truncated file are unreadable."""
+    """Bytes that are invalid in the declared encoding, an unsupported encoding and a truncated file are unreadable."""
     with pytest.raises(UnreadableEvidence) as caught:
         read(data)
     assert caught.value.place is not None

@@ -49,7 +49,7 @@ FORMS = {
 
 @pytest.mark.parametrize("reader", FORMS)
 def test_devices_for_tests_are_not_counted_in_any_form(reader: str):
-    """A device that only pretends, or is for tests by its maker's words, is no fencing device, whoever wrote the configuration down."""
+    """A dummy or test agent is not a fencing device, in any configuration format."""
     assert said(reader, FORMS[reader](AGENTS))["cluster.fencing_devices"] == 2
     assert said(reader, FORMS[reader](AGENTS[1:4]))["cluster.fencing_devices"] == 0
 

@@ -89,8 +89,8 @@ def test_every_reader_has_a_sample():
 
 
 @pytest.mark.parametrize(("module", "name", "data"), ALL)
-def test_each_sample_goes_to_its_reader_and_is_whole(module: str, name: str, data: bytes):
-    """The first reader that is asked and recognises a sample is its own, and finds something in it."""
+def test_each_sample_goes_to_its_reader_and_is_complete(module: str, name: str, data: bytes):
+    """The first reader that recognises a sample is the right one, and finds something in it."""
     likely = list(likely_readers(Evidence(name, data)))
     claims = [module for module in likely if reader(module).recognises(Evidence(name, data))]
 
@@ -100,7 +100,7 @@ def test_each_sample_goes_to_its_reader_and_is_whole(module: str, name: str, dat
 
 
 def test_no_reader_is_passed_over_by_its_words():
-    """What a reader recognises has one of the words by which it is asked: nothing is unread because nobody was asked."""
+    """Every file that a reader recognises contains one of its keywords, so the keyword filter never hides a file."""
     for _, name, data in ALL:
         evidence = Evidence(name, data)
         likely = set(likely_readers(evidence))
@@ -108,8 +108,8 @@ def test_no_reader_is_passed_over_by_its_words():
 
 
 @pytest.mark.parametrize(("module", "name", "data"), MADE)
-def test_a_sample_that_breaks_off_is_read_or_has_a_reason(module: str, name: str, data: bytes, tmp_path):
-    """Cut at any of some places, a file gives facts or stands in `unread` with a sentence that names no defect of ours."""
+def test_a_truncated_sample_is_read_or_has_a_reason(module: str, name: str, data: bytes, tmp_path):
+    """A truncated file gives facts or is listed in `unread` with a reason that is not an internal error."""
     file = tmp_path / name
     file.parent.mkdir(parents=True, exist_ok=True)
     for part in range(1, 8):

@@ -14,7 +14,7 @@ PUPPET_FILES = sorted((EVIDENCE / "facterdb").glob("*.json")) if EVIDENCE.is_dir
 
 @real
 def test_real_facts_of_ansible_say_what_was_read_in_them_by_eye():
-    """A Windows server of 2016: the service pack stands in the name that .NET gives the system."""
+    """For Windows Server 2016, the service pack is part of the system name that .NET reports."""
     assert read_real("ansible-cmdb", "win2k8r2.local.json") == {
         "nodes of win2k8r2": "win2k8r2",
         "nodes.os.release of win2k8r2": "windows-server-2008-r2",
@@ -41,7 +41,7 @@ def test_facts_of_ansible_as_the_command_prints_them():
     ("role", "expected"),
     [("Member server", "member-server"), ("Primary domain controller", "domain-controller"), ("Stand-alone server", "stand-alone-server")],
 )
-def test_ansible_tells_the_role_in_the_domain(role: str, expected: str):
+def test_ansible_gives_the_domain_role(role: str, expected: str):
     """The words are those of Ansible's module; a machine outside a domain has none."""
     facts = {"ansible_os_family": "Windows", "ansible_hostname": "N1", "ansible_windows_domain_role": role}
     member = {"ansible_windows_domain_member": False, "ansible_windows_domain": "WORKGROUP"}
@@ -77,7 +77,7 @@ def test_real_facts_of_puppet_say_what_their_file_is_named_for(file):
     assert not any(name.startswith(("hardware", "nodes.domain")) for name in found)
 
 
-def test_puppet_tells_the_hardware_of_a_physical_machine_only():
+def test_puppet_gives_hardware_only_for_a_physical_machine():
     """The manufacturer of a virtual machine made its firmware; a build of another release is not believed."""
     assert said("puppet_facts", PUPPET)["hardware.vendor"] == "HP"
     assert "hardware.vendor" not in said(
@@ -88,7 +88,7 @@ def test_puppet_tells_the_hardware_of_a_physical_machine_only():
 
 @pytest.mark.parametrize(("lease", "expected"), [("168.63.129.16", "azure"), ("10.0.0.1", None), ("168.63.129.161", None)])
 def test_a_machine_that_azure_gives_its_address_is_in_azure(lease: str, expected: str | None):
-    """Only the address from which nothing but the platform of Azure answers tells the cloud; any other tells nothing."""
+    """Only Azure's own DHCP address identifies the cloud."""
     found = said("puppet_facts", PUPPET.replace(b'"networking": {', f'"networking": {{"dhcp": "{lease}", '.encode()))
 
     assert found.get("nodes.cloud of n1") == expected
@@ -115,7 +115,7 @@ def test_a_real_discovery_of_a_cluster_says_what_was_read_in_it_by_eye():
 
 
 @real
-def test_a_real_discovery_of_a_host_tells_no_release():
+def test_a_real_host_discovery_gives_no_release():
     """`15-SP2` is a version of nothing in particular."""
     machine = "thehostnamewherethediscoveryhappened"
 
@@ -126,7 +126,7 @@ def test_a_real_discovery_of_a_host_tells_no_release():
 
 
 @real
-def test_the_real_status_of_saptune_tells_the_hypervisor():
+def test_the_real_saptune_status_gives_the_hypervisor():
     """saptune asks `systemd-detect-virt`."""
     assert read_real("trento-agent", "gatherers", "saptune-status.output") == {"nodes.virtual": True, "nodes.hypervisor": "kvm"}
 
@@ -134,7 +134,7 @@ def test_the_real_status_of_saptune_tells_the_hypervisor():
 @pytest.mark.parametrize(
     ("module", "data"), [("ansible_facts", ANSIBLE), ("puppet_facts", PUPPET), ("trento_discovery", TRENTO), ("saptune_status", SAPTUNE)]
 )
-def test_json_that_breaks_off_is_refused_with_a_line(module: str, data: bytes):
+def test_truncated_json_is_rejected_with_a_line(module: str, data: bytes):
     """Half a document says nothing, and names the line."""
     with pytest.raises(UnreadableEvidence) as refused:
         said(module, data[: data.rindex(b"}") - 2])
@@ -161,7 +161,7 @@ def test_facts_of_ansible_are_known_without_their_prefix():
     ],
 )
 def test_facter_names_hypervisor_and_cloud(virtual: str, provider: str | None, hypervisor: str, cloud: str | None):
-    """Both stand in facts of their own."""
+    """Both have their own facts."""
     found = said(
         "puppet_facts", json.dumps({"facterversion": "4.10.0", "is_virtual": True, "virtual": virtual, "cloud": {"provider": provider}})
     )

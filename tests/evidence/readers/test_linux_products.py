@@ -115,15 +115,15 @@ def test_fencing_devices_are_counted_beside_clones_that_cannot_be_one():
     assert [said("pcs_status", text).get("cluster.fencing_devices") for text in texts] == [None, 1, 2]
 
 
-def test_the_status_of_fencing_devices_is_counted_only_as_the_whole_output():
-    """The same lines stand in `pcs status`."""
+def test_fencing_device_status_is_counted_only_as_complete_output():
+    """The same lines appear in `pcs status`."""
     line = b"  * f\t(stonith:fence_xvm):\t Started n1\n"
     commands = (b"", b"# pcs stonith status\n", b"# pcs stonith status f\n")
 
     assert [read_files({"a": command + line}).deployment.values.get("cluster.fencing_devices") for command in commands] == [None, 1, None]
 
 
-def test_cluster_conf_tells_rgmanager_from_pacemaker():
+def test_cluster_conf_distinguishes_rgmanager_from_pacemaker():
     """Under Pacemaker its only device hands fencing on."""
     own, handed_on = said("cman_cluster_conf", CLUSTER_CONF), said("cman_cluster_conf", CLUSTER_CONF.replace(b"fence_apc", b"fence_pcmk"))
 

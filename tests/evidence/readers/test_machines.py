@@ -23,7 +23,7 @@ from supportable.facts.fact import THIS_MACHINE
         ("ol", "9.3", {"nodes.os.release": "oracle-linux-9"}),
     ],
 )
-def test_os_release_tells_the_release_of_systems_that_are_known(identity: str, version: str, expected: dict[str, object]):
+def test_os_release_gives_the_release_of_known_systems(identity: str, version: str, expected: dict[str, object]):
     """The release is that of ID and the first number of VERSION_ID; a service pack is the second number of SUSE's version."""
     text = f'NAME="x"\nID="{identity}"\nID_LIKE="rhel fedora"\nVERSION_ID="{version}"\n'
 
@@ -54,7 +54,7 @@ def test_the_real_os_release_is_none_that_policies_know():
 
 
 def test_a_name_is_translated_with_its_source():
-    """The observation keeps what was written, and which table of names said what it means."""
+    """The observation records the original text and the table that mapped it."""
     evidence = Evidence("etc/os-release", b'ID="rhel"\nVERSION_ID="9.4"\n')
     release = next(iter(open_reader("os_release").READER.read(evidence)))
 
@@ -90,7 +90,7 @@ def test_hostnamectl_names_its_machine():
         ("dmidecode__DMIDECODE_AWS.txt", {"nodes.virtual": True, "nodes.hypervisor": "xen", "nodes.cloud": "aws"}),
     ],
 )
-def test_real_tables_of_firmware_tell_the_hypervisor(file: str, expected: dict[str, object]):
+def test_real_dmi_tables_give_the_hypervisor(file: str, expected: dict[str, object]):
     """RHEV and oVirt are KVM, an HVM domain of Amazon is Xen in a cloud; the manufacturer of a virtual machine is no hardware."""
     assert read_real("insights-core", file) == expected
 
@@ -104,7 +104,7 @@ def test_a_real_table_without_system_information_is_listed_with_the_reason():
     assert [skipped.reason for skipped in found.unread] == ["line 42: it has no System Information"]
 
 
-def test_hardware_and_a_cloud_are_told_by_the_table():
+def test_hardware_and_cloud_are_read_from_the_table():
     """A physical machine has manufacturer and model; the chassis of Azure has a tag."""
     assert said("dmidecode", DMIDECODE) == {
         "nodes.cloud": "azure",
@@ -147,7 +147,7 @@ def test_hardware_and_a_cloud_are_told_by_the_table():
     ],
 )
 def test_one_value_alone_says_what_its_file_is_named_for(name: str, text: str, expected: dict[str, object]):
-    """Content alone tells `uname` and `redhat-release`; for the rest the name decides what the word means."""
+    """`uname` and `redhat-release` are recognised by content; other values need the file name."""
     assert said("machine_value", text, name) == expected
 
 
@@ -155,7 +155,7 @@ def test_one_value_alone_says_what_its_file_is_named_for(name: str, text: str, e
     ("name", "text"), [("notes.txt", "none\n"), ("b/kvm.txt", "kvm\n"), ("sys_vendor", "Dell Inc.\n"), ("hostname.txt", "a b\n")]
 )
 def test_a_word_in_a_file_of_any_name_says_nothing(name: str, text: str):
-    """`none` in a file that nobody named is no evidence that a machine is physical."""
+    """`none` in an arbitrarily named file does not show that a machine is physical."""
     assert not open_reader("machine_value").READER.recognises(Evidence(name, text.encode()))
 
 
@@ -208,7 +208,7 @@ def test_a_workgroup_is_no_domain():
     assert found["nodes.domain_role of N1"] == "stand-alone-server"
 
 
-def test_the_reader_of_windows_exports_tells_machines_as_before():
+def test_the_windows_export_reader_classifies_machines_the_same_way():
     """Manufacturer and model in a CLIXML export go through the same table."""
     from supportable.evidence.readers.hypervisors import Told, machine_kind
     from supportable.facts.fact import Source

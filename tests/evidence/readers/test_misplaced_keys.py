@@ -1,4 +1,4 @@
-"""A key in the wrong place of a deployment file never becomes a fact about something else."""
+"""A key in the wrong group of a deployment file never becomes a fact about something else."""
 
 from __future__ import annotations
 

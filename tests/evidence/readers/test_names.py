@@ -1,4 +1,4 @@
-"""The tables of names by which readers translate: whole, with sources, and of values that their fields have."""
+"""The readers' name tables are complete, cite their sources, and contain only valid values."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A reader concludes "none", a count or a complete list only from text that it understood whole."""
+"""A reader reports "none", a count or a complete list only from text that it recognised completely."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ WITHOUT_END = (
 
 
 def facts(name: str, data: bytes) -> set[tuple[object, ...]]:
-    """Return all that is said to be known, whoever reads it; a complete list also says of each name that it is one."""
+    """Return all reported facts, from any reader. A complete list also implies that each of its names is a node."""
     found = look_into(unwrapped(Evidence(name, data))).found
     said = {(observation.field, observation.value) for observation in found if isinstance(observation, Observation)}
     said |= {(entry.listing, name) for entry in found if isinstance(entry, Listed) for name in entry.names}
@@ -86,8 +86,8 @@ def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tu
     yield "non-breaking spaces", [line.replace(" ", "\xa0") for line in lines]
     yield "lost indentation", [line.lstrip() for line in lines]
     yield "doubled line ends", [part for line in lines for part in (line, "")]
-    yield "doubled blanks", [line.replace(" ", "  ") for line in lines]
-    yield "tabs for blanks", [line.replace(" ", "\t") for line in lines]
+    yield "doubled spaces", [line.replace(" ", "  ") for line in lines]
+    yield "tabs for spaces", [line.replace(" ", "\t") for line in lines]
     for at, line in enumerate(lines):
         yield f"noise before line {at + 1}", [*lines[:at], chance.choice(NOISE), *lines[at:]]
         yield f"begins at line {at + 1}", lines[at:]
@@ -96,14 +96,14 @@ def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tu
             yield f"ends before line {at + 1}", lines[:at]
         yield f"non-breaking spaces in line {at + 1}", [*lines[:at], line.replace(" ", "\xa0"), *lines[at + 1 :]]
         yield f"lost indentation of line {at + 1}", [*lines[:at], line.lstrip(), *lines[at + 1 :]]
-        blanks = [place for place, char in enumerate(line) if char in " \t"]
-        for place in chance.sample(blanks, min(len(blanks), 4)):
+        spaces = [place for place, char in enumerate(line) if char in " \t"]
+        for place in chance.sample(spaces, min(len(spaces), 4)):
             yield f"line {at + 1} wrapped at {place}", [*lines[:at], line[:place], line[place + 1 :], *lines[at + 1 :]]
 
 
 @pytest.mark.parametrize(("module", "number", "name", "data"), ALL)
 def test_a_text_that_suffered_says_less_and_nothing_else(module: str, number: int, name: str, data: bytes):
-    """Noise, cuts, wrapped lines and odd blanks may take facts away, and never make another one."""
+    """Noise, truncation, wrapped lines and unusual spaces can remove facts but never create one."""
     encoding = "utf-16" if data.startswith(b"\xff\xfe") else "cp932" if b"SJIS" in data else "cp850" if b"Dom\x84ne" in data else "utf-8"
     whole, lines = facts(name, data), data.decode(encoding).splitlines()
     for change, text in changed(lines, module, random.Random(number)):

@@ -1,4 +1,4 @@
-"""What is no evidence and is handed over all the same: told for what it is, by its content alone."""
+"""Files that are mistaken for evidence are identified by content and explained."""
 
 import json
 
@@ -16,7 +16,7 @@ API = {"schema_version": "1.2.0", "generated_at": "2026-01-01T00:00:00+00:00", "
     "text",
     [PRODUCT, PRODUCT.replace("\n", "\r\n"), json.dumps(API), json.dumps(API, indent=2), json.dumps([{"cycle": "2", "eol": "2030-01-01"}])],
 )
-def test_dates_of_a_product_are_told_with_the_command_that_reads_them(text: str, tmp_path):
+def test_product_dates_are_reported_with_the_command_that_imports_them(text: str, tmp_path):
     """In all three forms of endoflife.date, whatever the file is called."""
     file = tmp_path / "x"
     file.write_text(text, newline="")
@@ -27,13 +27,13 @@ def test_dates_of_a_product_are_told_with_the_command_that_reads_them(text: str,
 
 
 @pytest.mark.parametrize("text", ["", "---\ntitle: notes\n---\n", "releases: 3", "[]", '[{"name": "a"}]', "releases:\n" + "\n" * 8000])
-def test_other_files_are_not_taken_for_dates(text: str):
+def test_other_files_are_not_mistaken_for_dates(text: str):
     """A file that only resembles them is left with the plain reason; many empty lines cost nothing."""
     assert not_evidence(Evidence("x.md", text.encode())) is None
     assert not_evidence(Evidence("x.md", b"---\nreleases:\n" + text.encode())) is None
 
 
-def test_every_real_file_of_dates_is_told(shared):
+def test_every_real_file_of_dates_is_identified(shared):
     """All product files of endoflife.date that are here are known for what they are, and none gives a fact."""
     files = sorted((shared / "evidence" / "endoflife.date" / "products").glob("*.md"))
     found = gather(files)

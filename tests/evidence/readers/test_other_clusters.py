@@ -31,7 +31,7 @@ def test_hastatus_lists_all_systems_whatever_their_state():
     assert said("veritas_hastatus", HASTATUS) == {"cluster.service": "veritas-cluster-server", "all nodes": ("n1", "n2")}
 
 
-def test_hastatus_that_breaks_off_among_the_systems_lists_none():
+def test_hastatus_truncated_among_the_systems_gives_no_list():
     """Without a heading after the systems, one may be lost."""
     with pytest.raises(UnreadableEvidence, match="it ends in the middle"):
         said("veritas_hastatus", HASTATUS.partition(b"-- GROUP")[0])
@@ -97,13 +97,13 @@ def test_a_number_alone_does_not_decide_the_quorum(kind: object, resource: objec
         ({"Name": "w", "ResourceType": "?"}, None),
     ],
 )
-def test_the_resource_of_the_quorum_tells_what_votes(resource: object, votes: object):
-    """A disk, a file share or a cloud witness votes beside the nodes, or nothing does; of another resource nothing is said."""
+def test_the_quorum_resource_gives_the_kind_of_witness(resource: object, votes: object):
+    """The witness is a disk, a file share, a cloud witness or none; other resources give no fact."""
     assert quorum("Majority", resource).get("cluster.witness.kind") == votes
 
 
 def test_nodes_are_listed_in_json_of_either_encoding():
-    """Several nodes are the list; one alone may have been asked for by name."""
+    """Several nodes form the list; a single one may have been selected by name."""
     expected = {"cluster.service": "mscs", "all nodes": ("N1", "N2")}
     single_node = json.dumps({"Name": "N1", "NodeWeight": 1, "State": 0})
 
@@ -114,7 +114,7 @@ def test_nodes_are_listed_in_json_of_either_encoding():
 
 @pytest.mark.parametrize("property_", ["ClusterFunctionalLevel", "QuorumArbitrationTimeMax"])
 def test_the_cluster_is_named_by_its_own_object(property_: str):
-    """`Get-Cluster`, whole or selected, gives the name; the cluster that stands inside a node does not."""
+    """`Get-Cluster`, complete or selected, gives the name; the cluster object nested in a node does not."""
     found = said("failover_cluster_json", json.dumps({"Name": "c1", "Domain": "d.example", property_: 9}))
 
     assert (found["cluster.service"], found["cluster.name"]) == ("mscs", "c1")
@@ -123,7 +123,7 @@ def test_the_cluster_is_named_by_its_own_object(property_: str):
 
 
 def test_groups_and_resources_say_failback_storage_and_the_coordinator():
-    """That no group returns is said only by a list that has the cluster's own group."""
+    """ "No failback" requires a list that includes the core cluster group."""
     groups = [{"Name": name, "AutoFailbackType": value} for name, value in (("Cluster Group", 0), ("sql", 0))]
     resources = [
         {"Name": "a", "ResourceType": "Distributed Transaction Coordinator", "OwnerGroup": {"Name": "sql"}},

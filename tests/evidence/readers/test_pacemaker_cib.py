@@ -67,7 +67,7 @@ def test_spellings_that_contradict_each_other_are_both_reported():
 
 
 def test_an_option_that_is_not_set_is_absent():
-    """Nobody set it is not the default; name, stack and version are written by the cluster and are not absent."""
+    """An unset option is absent, not the default; name, stack and version are set by the cluster and are never absent."""
     data = cib(options())
 
     assert values(data, "cluster.fencing_enabled") == [ABSENT]
@@ -81,7 +81,7 @@ def test_a_value_that_pacemaker_refuses_is_not_absent():
 
 
 def test_an_option_under_a_rule_is_not_known():
-    """A set with a rule holds only sometimes; with a higher score it hides what stands below it."""
+    """A set with a rule applies only sometimes; with a higher score it hides the sets below it."""
     rule = '<rule id="r"><date_expression operation="gt" id="d" start="2026-01-01"/></rule>'
     night = options(("maintenance-mode", "true"), name="night", more=rule, score=' score="5"')
 
@@ -101,7 +101,7 @@ def test_an_option_under_a_rule_is_not_known():
     ],
 )
 def test_the_set_that_comes_first_decides(first: tuple[str, str], second: tuple[str, str], value: str):
-    """The bootstrap set wins, then the higher score, then the place in the file, as Pacemaker sorts them."""
+    """The bootstrap set wins, then the higher score, then the position in the file, as in Pacemaker."""
     sets = options(("no-quorum-policy", "stop"), name=first[0], score=first[1])
     sets += options(("no-quorum-policy", "ignore"), name=second[0], score=second[1])
 
@@ -139,7 +139,7 @@ def test_remote_nodes_are_not_members():
 
 
 def test_quorum_is_read_from_the_root():
-    """have-quorum is a boolean of the root; without it nothing is said."""
+    """have-quorum is a Boolean attribute of the root; without it there is no fact."""
     assert values(cib(quorum=' have-quorum="false"'), "cluster.have_quorum") == [False]
     assert values(cib(quorum=""), "cluster.have_quorum") == []
 
@@ -173,12 +173,12 @@ def test_a_version_of_heartbeat_is_none_of_pacemaker(written: str):
 
 @pytest.mark.parametrize(("stack", "value"), [("corosync", ["corosync"]), ("classic openais (with plugin)", ["openais"]), ("new", [])])
 def test_the_stack_is_one_of_the_known_ones(stack: str, value: list[str]):
-    """Pacemaker's long name of the old plug-in is openais; a stack nobody knows is not reported."""
+    """Pacemaker's long name for the old plug-in is openais; an unknown stack is not reported."""
     assert values(cib(options(("cluster-infrastructure", stack))), "cluster.stack") == value
 
 
 def test_secrets_of_resources_are_not_read():
-    """Passwords and mail addresses stand in attributes of resources, which no observation carries."""
+    """Passwords and email addresses in resource attributes appear in no observation."""
     secret = (
         '<primitive id="f" class="stonith" type="fence_ipmilan"><instance_attributes id="i">'
         '<nvpair id="p" name="passwd" value="hunter2"/></instance_attributes></primitive>'
@@ -189,7 +189,7 @@ def test_secrets_of_resources_are_not_read():
 
 
 def test_damage_is_named_with_its_line():
-    """A CIB that breaks off is unreadable at the line where it does."""
+    """A truncated CIB is reported as unreadable at the line where it ends."""
     with pytest.raises(UnreadableEvidence) as caught:
         read(cib(options()).removesuffix(b"</cib>"))
     assert caught.value.place is not None
@@ -250,7 +250,7 @@ GOLDEN = {
 
 @real
 @pytest.mark.parametrize("name", GOLDEN)
-def test_real_cibs_say_what_they_said_when_they_were_read_by_eye(name: str):
+def test_real_cibs_give_the_expected_facts(name: str):
     """The facts of three real CIBs: SLES 15 SP1, a HANA cluster, and a reduced bug report with two property sets."""
     found = read((EVIDENCE / name).read_bytes())
 
@@ -288,7 +288,7 @@ def test_every_real_cib_is_read_and_cites_lines_that_exist():
     ],
 )
 def test_a_watchdog_fences_only_with_a_timeout(pairs: list[tuple[str, str]], told: list[bool]):
-    """SBD alone is not taken for fencing: its timeout must be set and not zero, and a default is not assumed."""
+    """SBD alone is not fencing: its timeout must be set and non-zero, and no default is assumed."""
     assert values(cib(options(*pairs)), "cluster.watchdog_fencing") == told
 
 

@@ -48,7 +48,7 @@ def test_a_library_of_the_same_beginning_is_not_the_package():
     assert said("package_list", "pacemaker-libs-2.1.2-4.el8.x86_64\ncorosynclib-3.1.5-2.el8.x86_64\nkernel-4.18.0-372.el8.x86_64\n") == {}
 
 
-def test_only_the_list_of_a_whole_system_says_that_a_package_is_not_there():
+def test_only_a_complete_list_shows_that_a_package_is_absent():
     """A filtered list looks the same, so packages of every system must be in it, and many."""
     many = "".join(f"package{number}-1.0-1.el8.noarch\n" for number in range(120))
     whole = many + "bash-4.4.20-4.el8.x86_64\ncoreutils-8.30-12.el8.x86_64\nglibc-2.28-189.el8.x86_64\npacemaker-2.1.2-4.el8.x86_64\n"

@@ -22,7 +22,7 @@ BASIC = (
 
 
 def test_the_parts_of_a_supportconfig_are_read_at_the_lines_of_the_file(tmp_path):
-    """Each fact cites the file that the user has, and the line on which it stands there."""
+    """Each fact cites the original file and line."""
     (tmp_path / "basic-environment.txt").write_bytes(BASIC)
     reading = read_evidence([tmp_path / "basic-environment.txt"])
     (node,) = reading.deployment.listing("nodes").items
@@ -66,7 +66,7 @@ def test_other_text_is_one_piece():
 
 
 def test_the_directory_of_a_sos_report_is_read_file_by_file(tmp_path):
-    """The files of a sos report have the names of their commands and no endings; their content tells what they are."""
+    """Files in a sos report are named after their commands, without extensions, and are recognised by content."""
     for name, data in (
         ("sos_commands/pacemaker/pcs_config", PCS_CONFIG),
         ("sos_commands/pacemaker/pcs_status_--full", PCS_STATUS.replace(b"Cluster name: c1", b"Cluster name: c1")),

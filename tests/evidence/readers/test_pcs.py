@@ -39,7 +39,7 @@ def test_a_real_status_with_clones_does_not_count_fencing_devices():
 
 @real
 def test_a_real_status_without_a_summary_still_names_its_nodes():
-    """The nodes on which `pcs` asked for its daemon are all nodes; remote nodes are not among them."""
+    """The PCSD section lists all nodes, excluding remote nodes."""
     found = read_real("insights-core", "pcs_status__CLUSTER_UNCLEANNODE.txt")
 
     assert found == {"cluster.service": "pacemaker", "all nodes": ("control-0", "control-1", "control-2")}
@@ -55,7 +55,7 @@ def test_the_warning_of_pcs_says_that_there_is_no_fencing_device():
     assert found["all nodes"] == ("n2", "n1")
 
 
-def test_a_list_of_resources_that_breaks_off_is_not_counted():
+def test_a_truncated_resource_list_is_not_counted():
     """Without a section after it, the list may have lost a device."""
     text = PCS_STATUS.replace(b"\nWARNINGS:\nNo stonith devices and stonith-enabled is not false\n", b"")
     whole = text.replace(b"  * Clone Set: dlm-clone [dlm]:\n    * Started: [ n1 ]\n", b"  * f1 (stonith:fence_xvm):    Started n1\n")
@@ -66,7 +66,7 @@ def test_a_list_of_resources_that_breaks_off_is_not_counted():
 
 @real
 def test_a_real_config_shows_its_own_contradiction():
-    """The heading and the property name two clusters: both are kept, and the fact is unknown with both sources."""
+    """The heading and the property give different cluster names, so the fact is unknown and cites both."""
     found = gather([EVIDENCE / "insights-core" / "pcs_config__PCS_CONFIG_ON_REMOTE.txt"]).observations
     values = {observation.field: observation.value for observation in found if observation.field != "cluster.name"}
 
@@ -79,7 +79,7 @@ def test_a_real_config_shows_its_own_contradiction():
 
 
 def test_a_config_says_what_is_set_and_what_is_not():
-    """An option that is not among whole properties is absent, not the default; passwords are nowhere."""
+    """An option missing from complete properties is absent, not the default; passwords appear nowhere."""
     found = said("pcs_config", PCS_CONFIG)
 
     assert found == {
@@ -132,7 +132,7 @@ def test_a_configuration_of_crm_counts_members_and_devices():
     }
 
 
-def test_a_configuration_that_breaks_off_is_refused():
+def test_a_truncated_configuration_is_rejected():
     """A definition that goes on has lost what it says."""
     with pytest.raises(UnreadableEvidence, match="it ends in the middle"):
         said("crm_configure", CRM_CONFIGURE.rpartition(b"\n\tresource")[0])

@@ -183,7 +183,7 @@ def test_a_text_gives_its_facts_and_no_others(case: str):
 
 
 def test_every_telling_property_wakes_the_readers():
-    """A reader is asked only where one of its words occurs, so each way of knowing a kind needs a property that has one."""
+    """A reader is tried only if one of its keywords occurs, so each identifying property set must contain a keyword."""
     words = [word.decode() for word in READERS["failover_cluster_json"]]
     silent = [
         entry
@@ -195,8 +195,8 @@ def test_every_telling_property_wakes_the_readers():
     assert silent == []
 
 
-def test_a_validation_report_gives_its_day_and_no_result():
-    """The name tells the day; for the result the user is told what to write."""
+def test_a_validation_report_gives_its_date_and_no_result():
+    """The file name gives the date; the message explains how to provide the result."""
     name = "Validation Report 2026.03.04 At 10.11.12.htm"
     reading = read_files({name: b"<html>any</html>"})
 

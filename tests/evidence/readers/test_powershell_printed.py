@@ -10,7 +10,7 @@ from supportable.facts.fact import ABSENT
 
 
 def test_a_list_says_what_its_export_says():
-    """Product, release, edition and update come from the same rules; no server is taken for a node."""
+    """Product, release, edition and update come from the same rules; no server is assumed to be a node."""
     found = said("powershell_printed", PRINTED)
 
     assert found["workload.release"] == "2016"
@@ -23,7 +23,7 @@ def test_a_table_of_nodes_lists_them_all():
     assert said("powershell_printed", PRINTED_TABLE) == {"cluster.service": "mscs", "all nodes": ("hv01", "hv02")}
 
 
-def test_a_row_that_was_not_understood_leaves_the_list_open():
+def test_an_unrecognised_row_leaves_the_list_incomplete():
     """One of the nodes may have stood there."""
     seen = look_into(Evidence("a", PRINTED_TABLE + b"hv03\n"))
 
@@ -56,8 +56,8 @@ DatacenterActivationMode : DagOnly
         ("{}", "", {}),
     ],
 )
-def test_a_group_lists_its_members_unless_dots_stand_for_some(servers: str, witness: str, expected: dict[str, object]):
-    """PowerShell prints a few members of a list and dots for the others; then nobody knows whether the witness is one."""
+def test_a_group_lists_its_members_unless_the_list_is_truncated(servers: str, witness: str, expected: dict[str, object]):
+    """PowerShell truncates long lists with dots; it is then unknown whether the witness is a member."""
     assert said("powershell_printed", GROUP.replace("{servers}", servers).replace("{witness}", witness)) == {
         "workload.topology": "database-availability-group",
         "cluster.dac_mode": True,

@@ -7,7 +7,7 @@ from supportable.facts.fields import FIELDS
 
 
 def test_every_signature_has_a_source_and_a_known_product():
-    """A name without a source is a guess; a product must be a value of `cluster.service`; no name stands twice."""
+    """Every name has a source, maps to a value of `cluster.service`, and is unique."""
     assert all(signature.source and signature.product in FIELDS["cluster.service"].values for signature in SIGNATURES)
     assert len({signature.service.casefold() for signature in SIGNATURES}) == len(SIGNATURES)
 

@@ -1,4 +1,4 @@
-"""The reader of main.cf: clauses outside brackets, and that nothing inside them is kept. The texts are samples, not evidence."""
+"""The main.cf reader: top-level clauses are read and bracketed content is ignored. The texts are synthetic samples."""
 
 import pytest
 
@@ -61,7 +61,7 @@ def test_the_clauses_name_the_cluster_and_its_systems():
     assert [entry.source.line for entry in read(SAMPLE)] == [4, 4, 1, 9]
 
 
-def test_users_and_passwords_are_never_kept():
+def test_users_and_passwords_are_never_extracted():
     """Attributes are skipped: no user, mail address or encrypted password is in an observation or an error."""
     told = repr(read(SAMPLE))
     with pytest.raises(UnreadableEvidence) as caught:

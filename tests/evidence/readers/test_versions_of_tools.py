@@ -1,4 +1,4 @@
-"""One cluster as each major version of its tools prints it: the facts are the same, whoever printed them."""
+"""One cluster, as printed by each major version of its tools, always gives the same facts."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The file of waivers: what is half written never counts, and every mistake is told at once."""
+"""Waiver files: an incomplete waiver is never applied, and all errors are reported at once."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ WHOLE = """waivers:
 """
 
 
-def test_a_waiver_is_read_with_its_place(tmp_path):
+def test_a_waiver_is_read_with_its_location(tmp_path):
     """What is written comes back, with file and line; it is no fact of the deployment."""
     file = tmp_path / "waivers.yaml"
     file.write_text(WHOLE + "    deployments: [a, b]\n    leaves: will-try-to-help\n")
@@ -38,8 +38,8 @@ def test_a_waiver_is_read_with_its_place(tmp_path):
     assert reading.read == (("waivers.yaml", "waiver-file"),)
 
 
-def test_all_mistakes_of_a_file_are_told_at_once(tmp_path):
-    """Each missing key, each word that is no day, and each unknown key has its own line and hint."""
+def test_all_errors_in_a_file_are_reported_at_once(tmp_path):
+    """Each missing key, invalid date and unknown key has its own line and hint."""
     file = tmp_path / "waivers.yaml"
     file.write_text("waivers:\n  - clause: a\n    isuer: microsoft\n    granted: soon\n    until: 2026-12-31\n  - not a mapping\n")
 
