@@ -14,8 +14,8 @@ from evidence_samples import (
     PCS_QUORUM_CONFIG,
     SQL_SERVER,
 )
+from supportable.evidence.looking import look_into
 from supportable.evidence.named_commands import told_by
-from supportable.evidence.read import look_into
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Listed
 from supportable.facts.fields import FIELDS, LISTINGS

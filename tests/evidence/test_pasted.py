@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from supportable.evidence.read import look_into
+from supportable.evidence.looking import look_into
 from supportable.evidence.readers.reader import Evidence
 from wrappings import facts
 

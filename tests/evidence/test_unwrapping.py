@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from evidence_samples import COROSYNC, CRM_CONFIGURE, HASTATUS, MAIN, MONITOR, OS_RELEASE, PCS_CONFIG, PCS_STATUS, RPM, STATUS
-from supportable.evidence.read import look_into
+from supportable.evidence.looking import look_into
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.unwrapping import unwrapped
 

@@ -1,6 +1,6 @@
 """Updates a deployment with files that were read later.
 
-This extends `facts/newer`: if a file shows an operating system that no policy mentions, the old operating system facts are dropped on every
+This extends `with_newer`: if a file shows an operating system that no policy mentions, the old operating system facts are dropped on every
 node that the file may belong to.
 """
 

@@ -43,7 +43,7 @@ from supportable.facts.versions import version_key
 Values = dict[str, Value | _Absent]
 """The values of known and absent fields. Unknown fields are omitted."""
 
-_Said = TypeVar("_Said", bound=Observation | Unrecognised)
+_Finding = TypeVar("_Finding", bound=Observation | Unrecognised)
 
 # To avoid quadratic time on long words, the pattern starts only at the beginning of a word and consumes adjoining addresses at once.
 _MAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]+(?:[\w.+-]*@[\w-]+\.[\w.-]+)*")
@@ -189,10 +189,10 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
     return made._replace(words=tuple(reversed(words.values())), collected=tuple(collected))
 
 
-def _as_its_cluster_calls_it(entries: _Said, bundle: Collected) -> _Said:
+def _as_its_cluster_calls_it(entries: _Finding, bundle: Collected) -> _Finding:
     """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
     own = entries.item and entries.field.startswith("nodes") and item_key("nodes", entries.item) == item_key("nodes", bundle.host)
-    return cast("_Said", entries._replace(item=bundle.machine)) if own and bundle.folder in _folders(entries.source.file) else entries
+    return cast("_Finding", entries._replace(item=bundle.machine)) if own and bundle.folder in _folders(entries.source.file) else entries
 
 
 def _leave_unknown(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Observation | Unrecognised]) -> None:
@@ -319,7 +319,7 @@ def _redacted(name: str, value: Value | _Absent) -> Value:
     return redacted(value) if isinstance(value, str) and FIELDS[name].kind == "text" else value
 
 
-def attributed(observations: list[_Said], listed: list[Listed], collected: Sequence[Collected]) -> tuple[list[_Said], list[_Said]]:
+def attributed(observations: list[_Finding], listed: list[Listed], collected: Sequence[Collected]) -> tuple[list[_Finding], list[_Finding]]:
     """Assign `THIS_MACHINE` observations to a node; return the assigned observations, in order, and the remaining ones.
 
     The node is the one that collected the folder, or else the only one named nearest to the file, or else the only one listed. A folder
@@ -353,7 +353,7 @@ def attributed(observations: list[_Said], listed: list[Listed], collected: Seque
         if len(candidates) > 1:
             left.append(observation)
         else:
-            named.append(cast("_Said", observation._replace(item=next(iter(candidates.values()), "(unnamed machine)"))))
+            named.append(cast("_Finding", observation._replace(item=next(iter(candidates.values()), "(unnamed machine)"))))
     return named, left
 
 

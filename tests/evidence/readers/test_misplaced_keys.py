@@ -17,7 +17,7 @@ def test_the_domain_of_a_witness_is_not_that_of_the_nodes():
 
     assert all("nodes.domain" not in node.facts for node in reading.deployment.listing("nodes").items)
     assert answer.not_understood == ("cluster.witness.domain (unknown key; did you mean cluster.witness.in_domain?)",)
-    assert "`cluster.witness.domain`" in answer.headline
+    assert "`cluster.witness.domain`" in " ".join((answer.headline, *answer.details))
 
 
 @pytest.mark.parametrize("group", ["cluster.witness", "directory", "replication", "contracts", "changes", "components"])

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from evidence_samples import SAMPLES
-from supportable.evidence.read import look_into
+from supportable.evidence.looking import look_into
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.unwrapping import unwrapped
 from supportable.facts.fact import Listed, Observation

@@ -5,7 +5,8 @@ import pytest
 from evidence_samples import CRM_CONFIGURE, PCS_CONFIG, PCS_STATUS
 from reading import EVIDENCE, read_real, real, said, table
 from supportable.errors import UnreadableEvidence
-from supportable.evidence.read import gather, look_into
+from supportable.evidence.looking import look_into
+from supportable.evidence.read import gather
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT
 

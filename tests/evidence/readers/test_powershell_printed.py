@@ -4,7 +4,7 @@ import pytest
 
 from evidence_samples import PRINTED, PRINTED_TABLE
 from reading import said, table
-from supportable.evidence.read import look_into
+from supportable.evidence.looking import look_into
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT
 

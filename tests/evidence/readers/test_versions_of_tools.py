@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from reading import table
-from supportable.evidence.read import look_into
+from supportable.evidence.looking import look_into
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.unwrapping import unwrapped
 
