@@ -23,7 +23,7 @@ WRONG = {
     "mapping: m\nrows: node\nkey: [id, id]\ncolumns: {a: cluster.name}": ("3:6: the column `id` appears twice in `key`", ""),
     "mapping: m\nrows: node\nkey: id\ncolumns: {}": ("`columns` is missing or empty", ""),
     HEAD + "  a: cluster.nam\n": ("6:6: unknown field `cluster.nam`", "did you mean `cluster.name`?"),
-    HEAD + "  a: cluster.name\n  a: cluster.service\n": ("7:3: key `a` is written twice", ""),
+    HEAD + "  a: cluster.name\n  a: cluster.service\n": ("7:3: duplicate key `a`", ""),
     HEAD + "  a: cluster.name\n  b: cluster.name\n": ("7:3: `cluster.name` is set by two columns", "the column `a` sets it on line 6"),
     HEAD + "  a: {field: cluster.service, values: {x: mcss}}\n": ("`mcss` is not a value of `cluster.service`", "did you mean `mscs`?"),
     HEAD + "  a: {field: cluster.service, values: {x: mscs, X: lifekeeper}}\n": ("the word `X` appears twice", ""),
@@ -58,7 +58,7 @@ WRONG = {
     ),
     "- a": ("a mapping file must consist of keys and values", ""),
     "": ("the mapping is empty", ""),
-    "a: [": ("not readable as YAML or JSON", ""),
+    "a: [": ("invalid YAML or JSON", ""),
 }
 
 
@@ -176,5 +176,5 @@ def test_a_version_may_be_in_a_separate_column():
     """`with` appends another column to a name, so that `Linux Red Hat` and `8.10` form one release."""
     mapping = read_mapping(HEAD + "  os: {names: operating-systems, with: os_version}\n", "m.yaml")
 
-    assert mapping.columns[-1].beside == "os_version"
+    assert mapping.columns[-1].version_column == "os_version"
     assert "os_version" in mapping.columns_read()

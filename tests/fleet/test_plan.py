@@ -145,10 +145,10 @@ def test_the_command_gives_rows_and_summaries(inventory, tmp_path, capsys):
 @pytest.mark.parametrize(
     ("given", "said"),
     [
-        (["--issuer", "microsft"], "`microsft` is not an issuer"),
+        (["--issuer", "microsft"], "`microsft` is not a vendor"),
         (["--keep", "nodes.os.relase"], "unknown field `nodes.os.relase`"),
-        (["--allow", "workload.release"], "`--allow workload.release` names no value"),
-        (["--keep", "workload.release", "--allow", "workload.release=2007"], "`workload.release` is both kept and to change"),
+        (["--allow", "workload.release"], "`--allow workload.release` has no value"),
+        (["--keep", "workload.release", "--allow", "workload.release=2007"], "`workload.release` is given to both `--keep` and `--allow`"),
         (["--to", "fully"], "`fully`"),
         (["--cost", "nowhere.yaml"], "`nowhere.yaml` cannot be read"),
         (["--format", "xml"], "`xml`"),
