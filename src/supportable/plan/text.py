@@ -28,7 +28,7 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     """Return the report. `whole` adds all assumptions and sources, and drops the pointers to `--full`."""
     said = said_of(planned)
     room = width - len(said.name) - len(said.day)
-    lines = [f"{said.name}{' ' * room}{said.day}" if room > 1 else f"{said.name}, {said.day}"]
+    lines = [f"{said.name}{' ' * room}{said.day}"] if room > 1 else filled(f"{said.name}, {said.day}", width, 0, 2)
     lines += filled(said.headline, width, 0, 2)
     last = _ordinary if whole else _notes
     for part in (_answer, _phases, _order, _beside, _before, *(() if whole else (_minding,)), last):
