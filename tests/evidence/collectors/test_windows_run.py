@@ -104,7 +104,7 @@ def test_an_unread_validation_report_is_named_among_the_assumptions(collected: P
 
 def test_a_healthy_node_reports_no_failure_and_a_missing_product_in_one_line(collected: Path):
     """No warning, no error, and no line for an empty answer."""
-    assert summary(collected / "hyper-v") == ["no Exchange here", "no SQL Server here", "no VMware Tools here"]
+    assert summary(collected / "hyper-v") == ["Exchange not found", "SQL Server not found", "VMware Tools not found"]
 
 
 def test_a_failure_is_written_down_and_ends_nothing(collected: Path):
