@@ -1,7 +1,8 @@
 """A text copied from a terminal or a ticket: each output goes to its reader, and each machine keeps its own."""
 
 from evidence_samples import COROSYNC, OS_RELEASE, PCS_CONFIG, PCS_STATUS
-from supportable.evidence.looking import look_into, read_files
+from supportable.evidence.looking import look_into
+from supportable.evidence.read import read_files
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT, Listed, Observation
 
