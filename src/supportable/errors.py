@@ -3,27 +3,27 @@
     SupportableError              message, place, hint
     ├── UsageError                wrong use of a command or an unknown name (exit code 2)
     ├── EvidenceError             one file of evidence cannot be used
-    │   └── UnreadableEvidence    its reader gave up; carries the line where it is known
-    ├── WrittenEvidenceError      a file that a person wrote beside the evidence has problems; carries all of them
+    │   └── UnreadableEvidence    its reader failed; carries the line where it is known
+    ├── WrittenEvidenceError      a hand-written file among the evidence has problems; carries all of them
     │   ├── DeploymentFileError   a deployment file
     │   └── WaiverFileError       a file of waivers
     ├── PackError                 a pack has problems; carries all of them
     ├── LifeCycleError            a file with life cycles has problems; carries all of them
     ├── CatalogueError            a catalogue or its mapping has problems; carries all of them
     ├── CostFileError             a model of changes has problems; carries all of them
-    ├── ContradictionError        no plan is made on evidence that contradicts itself; carries the headline of its answer
+    ├── ContradictionError        the evidence for a plan contradicts itself; carries the answer's headline
     ├── LabError                  a lab file has problems; carries all of them
-    ├── TrialsError               trials cannot be performed, kept or resumed
+    ├── TrialsError               trials cannot be run, saved or resumed
     ├── EventError                a value cannot be an event, or a text is not one
-    ├── StoreError                a store of cases cannot be used; what it had acknowledged is still there
-    │   ├── CaseConflict          another writer was first; nothing of this append was kept
+    ├── StoreError                a store of cases cannot be used; acknowledged writes are intact
+    │   ├── CaseConflict          another writer appended first; nothing was saved
     │   └── UnknownCase           the store has no case of that name
     ├── MappingError              a mapping of an inventory, or a table of names, has problems; carries all of them
     ├── InventoryError            an inventory cannot be read, or not through this mapping
-    ├── OutputError               the rows of a fleet cannot be written; what was there before is as it was
+    ├── OutputError               the rows of a fleet cannot be written; existing output is unchanged
     ├── CaseFileError             an exported case has problems; carries all of them
     ├── CaseError                 a case cannot record what it was given
-    └── EngineError               an engine cannot judge a fleet; nothing of the result was kept
+    └── EngineError               an engine cannot check a fleet; no result was saved
 
 An outcome of the domain (unsupported, undecided) is a value, never an exception.
 """

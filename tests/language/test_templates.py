@@ -78,7 +78,7 @@ def test_a_malformed_template_is_refused(template):
     ("key", "mistake", "message"),
     [
         ("phrases", 'say: ["(thin|thick disk"]', "`)` is missing"),
-        ("phrases", 'say: ["<nothing>"]', "there is no term `<nothing>`"),
+        ("phrases", 'say: ["<nothing>"]', "unknown term `<nothing>`"),
         ("phrases", 'say: ["{amount}"]', "`{amount}` is no slot"),
         ("phrases", 'say: ["{nodes.os.release=acme}"]', "`acme` is no value or family"),
         ("phrases", "say: [{number}]", "put it in quotes"),
@@ -90,7 +90,7 @@ def test_a_malformed_template_is_refused(template):
         ("phrases", "says: [disk]", "unknown key `says`"),
         ("implied", "uses: no-such-topic", "no-such-topic"),
         ("implied", "tries: {nodes.os.release: acme}", "acme"),
-        ("implied", 'near: ["disk]"]', "closes nothing"),
+        ("implied", 'near: ["disk]"]', "has no opening bracket"),
         ("pairs", "pair: workload.relase", "unknown field `workload.relase`"),
         ("pairs", "keeps: latest", "latest"),
         ("pairs", "other: {workload.release: uses.nothing}", "unknown field `uses.nothing`"),

@@ -157,8 +157,6 @@ class Answer(NamedTuple):
     ends: str | None = None
     read_on: str = ""
     """The newest day on which one of its documents was read."""
-    unsigned: tuple[str, ...] = ()
-    """The packs behind it that came by an unsigned update."""
     passages: tuple[Rule, ...] = ()
     """The rules closest to a question in words, best first."""
     silent: tuple[Passage, ...] = ()
@@ -185,6 +183,8 @@ class Answer(NamedTuple):
     """What runs there, where no rule names it because no policy covers its operating system."""
     life_cycle: str = ""
     """Until when its releases are in support, for a machine that is not known to be in a cluster. The headline opens with it."""
+    unsigned: tuple[str, ...] = ()
+    """The packs behind it that came by an unsigned update."""
     more_conditions: tuple[str, ...] = ()
     """The `conditions` that the headline does not name."""
     notes: tuple[str, ...] = ()

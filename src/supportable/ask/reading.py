@@ -79,7 +79,7 @@ def parse(words: str, today: str = "") -> Parsed:
     time = time_asked(text, today) if today else None
     if time:
         text = " ".join("".join(text.rsplit(time.words, 1)).split())
-        remarks.append(Understood(time.words, f"judged for {day_in_words(time.day)}", {}))
+        remarks.append(Understood(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
     if today:
         text = DAY.sub(
             lambda day: "" if day[2] == today[:4] or (day[1].lower() in ("after", "since") and day[2] < today[:4]) else day[0], text
@@ -92,13 +92,13 @@ def parse(words: str, today: str = "") -> Parsed:
     resolver = Resolver(
         read, context, phrases_for("pairs", read.text.stems), lambda at: any(a <= read.text.tokens[at].start < b for a, b in asking)
     )
-    cut = (f"all after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
+    cut = (f"everything after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
     resolved = resolver.systems()
     made = [_system(read, system, cut) for system in resolved]
     left_out = tuple(read.written(*span) for span in (*read.skipped, *resolved[0].left_out))
     passed_over = made[0][1].passed_over
-    remarks += [Understood(part, "about another system, and not judged", {}) for part in left_out]
-    remarks += [Understood(", ".join(passed_over), "beside the point, and not judged", {})] if passed_over else []
+    remarks += [Understood(part, "about another system and was not checked", {}) for part in left_out]
+    remarks += [Understood(", ".join(passed_over), "not relevant and was not checked", {})] if passed_over else []
     day = time.day if time and time.day != today else ""
     return Parsed(read.words, tuple(system for system, _ in made), frozenset(read.cues), passed_over, left_out, tuple(remarks), day)
 

@@ -25,8 +25,8 @@ from supportable.policy.defaults import fewest_nodes
 from supportable.verdict.judge import Judgement
 
 HEAD = """\
-# What is not written is unknown; `none` says that it is not there. Write names and releases as you know them.
-# Take the `#` away from what you can answer, then: supportable check {file}
+# An omitted field is unknown; `none` means known to be absent. Use the usual names of products and releases.
+# Uncomment and fill in the lines you can answer, then run: supportable check {file}
 """
 WIDTH = 34
 """The column of the questions, where there is room."""
@@ -51,7 +51,7 @@ def start_file(
     around = {**deployment.values, **nodes[0].values}
     shown = {field: value for field in asked for value in _likely(field, around)} | dict(examples or {})
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {_text(deployment.name)}"]
-    lines += [f"# `{printable(one)}` was not recognised: a check of this file does not judge it." for one in unwritten]
+    lines += [f"# `{printable(one)}` was not recognised: a check of this file ignores it." for one in unwritten]
     lines += [f"# Implied, not stated ({words.words}): {words.text}." for words in implied]
     for group in dict.fromkeys(field.partition(".")[0] for field, of in FIELDS.items() if of.listing is None):
         below = list(_lines(_tree(group, deployment.values, asked, shown), 2))

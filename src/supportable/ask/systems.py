@@ -35,7 +35,7 @@ RELEASES_MAX = 5
 SIZES = (2, 3)
 """Two nodes have rules of their own, and odd and even numbers differ in their votes."""
 NO_APPLICATION = Assumed(
-    text="no application that has rules of its own", fields=(PRODUCT,), value=ANY_APPLICATION, ask=False, why="It would have been named."
+    text="no application with its own support rules", fields=(PRODUCT,), value=ANY_APPLICATION, ask=False, why="The question names none."
 )
 
 

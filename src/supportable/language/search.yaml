@@ -11,7 +11,7 @@ words:
   own: we; our; ours; my; have; run; runs; running; customer; wir; unser; unsere
 
 # Words that mean the same. A query with one of a line also finds the others, at a lower weight; each has up to four
-# words. Terms of a vendor or product stand under `synonyms` in its pack's vocabulary.
+# words. Terms of a vendor or product go under `synonyms` in its pack's vocabulary.
 synonyms:
   pre-staged: prestaged; pre-created; precreated
   organisation: organization; org

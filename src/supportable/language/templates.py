@@ -34,7 +34,7 @@ def parse_template(text: str, terms: Mapping[str, Template]) -> Template:
         raise TemplateError("a bracket is not closed")
     template = _choice(iter(_PIECE.findall(text)), "", terms, 0)
     if not template:
-        raise TemplateError("it has no word that counts")
+        raise TemplateError("it contains no word to match")
     return template
 
 
@@ -44,7 +44,7 @@ def _choice(pieces: Iterator[str], closing: str, terms: Mapping[str, Template], 
         if piece == closing:
             break
         if piece in _CLOSING.values() or depth > _DEPTH_MAX:
-            raise TemplateError(f"`{piece}` closes nothing" if depth <= _DEPTH_MAX else "its brackets are nested too deeply")
+            raise TemplateError(f"`{piece}` has no opening bracket" if depth <= _DEPTH_MAX else "its brackets are nested too deeply")
         if piece == "|":
             options.append([])
         elif piece in _CLOSING:
@@ -66,7 +66,7 @@ def _parts(piece: str, terms: Mapping[str, Template]) -> Template:
         return ((SLOT, piece[1:-1].strip()),)
     if piece.startswith("<"):
         if piece[1:-1] not in terms:
-            raise TemplateError(f"there is no term `{piece}`")
+            raise TemplateError(f"unknown term `{piece}`")
         return terms[piece[1:-1]]
     if piece == COMMA:
         return ((WORD, COMMA),)

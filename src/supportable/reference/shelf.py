@@ -100,8 +100,8 @@ def _unknown(text: str, partly: Mapping[str, Collection[Value]], issuers: Collec
     near = nearest(text, (*names, *issuers))
     known = [name_of(field, value) for field, values in partly.items() for value in values]
     hint = f"did you mean `{near}`? " if near else ""
-    hint += f"Understood: {', '.join(known[-8:])}. " if known else ""
-    return UsageError(f"`{text}` is no product or vendor with rules of its own here", None, f"{hint}{_ELSEWHERE}")
+    hint += f"Recognised: {', '.join(known[-8:])}. " if known else ""
+    return UsageError(f"`{text}` is not a product or vendor with its own rules", None, f"{hint}{_ELSEWHERE}")
 
 
 def may_be_for(test: Is | Order | Present, product: Product) -> bool:

@@ -63,7 +63,7 @@ class Found(NamedTuple):
 def search(index: Index, text: str, question: Question, *, limit: int, issuers: Collection[str] = (), product: str = "") -> Found:
     """Return up to `limit` rules for a text, of `issuers` alone if any are given; those for a `product` rank higher."""
     if limit < 1:
-        raise UsageError(f"the limit is {limit}", None, "ask for at least one rule")
+        raise UsageError(f"the limit is {limit}", None, "specify a limit of at least 1")
     named = index.documents(keys_in(text[:TEXT_MAX]))
     documents = tuple(dict.fromkeys(document for _, document in named))
     query = query_of(text, without={word for key, _ in named for word in words_of(key)})
@@ -157,8 +157,8 @@ def _notes(entry: Entry, fit: Fit, as_of: str) -> Iterator[str]:
         yield "a later document takes precedence where both apply"
     dates = entry.dates
     if dates.until is not None and dates.over_by(as_of):
-        yield f"in force until {day_in_words(dates.until)}"
+        yield f"in effect until {day_in_words(dates.until)}"
     elif dates.since is not None and not dates.begun_by(as_of):
-        yield f"in force from {day_in_words(dates.since)}"
+        yield f"in effect from {day_in_words(dates.since)}"
     elif not dates.known_on(as_of):
-        yield "its source is newer than the day asked about"
+        yield "its source was published after the date asked about"
