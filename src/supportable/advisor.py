@@ -1,7 +1,6 @@
-"""For programs: `Advisor` answers questions in words, plain values, evidence and deployments, and keeps the policies between calls.
+"""The library's entry point: `Advisor` answers questions and checks deployments, caching the policies between calls.
 
-In: what is known, answers to its questions, and a day (today where none is named). Out: `Advice`. It may be called from several threads:
-what it keeps is filled under a lock and never changed.
+An advisor is thread-safe: its caches are filled under a lock and never modified afterwards.
 """
 
 from __future__ import annotations
@@ -45,7 +44,7 @@ from supportable.verdict.issuers import of_issuers
 from supportable.verdict.judge import Judgement
 
 DAYS_KEPT = 8
-"""The policies of so many days are kept; those of a day take a few MB."""
+"""The number of dates whose compiled policies are cached; each takes a few MB."""
 
 
 class Advice(NamedTuple):
@@ -66,12 +65,12 @@ class Advice(NamedTuple):
 
     @property
     def question(self) -> NextQuestion | None:
-        """The most useful question that is left, `None` where none is."""
+        """The most useful remaining question, or `None`."""
         return next(questions_left(self.answer, self.judgement, self.answers), None)
 
     @property
     def questions(self) -> tuple[NextQuestion, ...]:
-        """All questions that are left, the most useful first; an answer to one can settle others, or bring new ones."""
+        """All remaining questions, the most useful first; answering one can remove others or raise new ones."""
         return tuple(questions_left(self.answer, self.judgement, self.answers))
 
     def plain(self) -> dict[str, Any]:
@@ -79,7 +78,7 @@ class Advice(NamedTuple):
         return plain_of(self.answer)
 
     def render(self, form: str = "text", *, width: int = 80, full: bool = False) -> str:
-        """Return the report as text, json, markdown, html, sarif or junit; `full` adds all that the documents say."""
+        """Return the report as text, json, markdown, html, sarif or junit; `full` adds the rule-by-rule details."""
         return render(self.judgement, form, width=width, full=full)
 
     def deployment_file(self, file: str = "cluster.yaml") -> str:
@@ -88,7 +87,7 @@ class Advice(NamedTuple):
 
 
 class Advisor:
-    """Answers by the policies that the command has, updates included, and `packs`, folders of your own. Make one and keep it."""
+    """Answers using the installed policies, their updates, and your own `packs` folders. Create one and reuse it."""
 
     def __init__(self, *, packs: Sequence[Path | str] = ()) -> None:
         newer = updated_packs(updates_folder(os.environ), packs)
@@ -109,11 +108,11 @@ class Advisor:
         issuers: Sequence[str] = (),
         rule: int | str | None = None,
     ) -> Advice:
-        """Answer a question in a person's words; `answer.kind` says whether with a verdict, the closest rules or a support procedure.
+        """Answer a question in plain words; `answer.kind` says whether with a verdict, the closest rules or a support procedure.
 
-        `answers` are facts by field, as `NextQuestion.read` returns them, and count in place of what the words say. `as_of` is the day
-        asked about, unless the words name another; `known` is the day up to which publications count (ISO dates, by default today).
-        With `issuers` nobody else is asked. `rule` asks for the verdict on one rule: its number in `answer.passages`, from 1, or its id.
+        `answers` are facts by field, as returned by `NextQuestion.read`, and override the words. `as_of` is the date to check for, unless
+        the words name another; `known` is the publication cut-off (ISO dates, both today by default). `issuers` limits the vendors. `rule`
+        requests a verdict on one rule: its number in `answer.passages`, counted from 1, or its id.
         """
         question, given = self.question(as_of, known), answers or {}
         made = reply(words, question, packs=lambda day, _: self.packs(day), index=self._index, issuers=issuers, given=given, rule=rule)
@@ -144,10 +143,10 @@ class Advisor:
         issuers: Sequence[str] = (),
         focus: Sequence[str] = (),
     ) -> Advice:
-        """Answer for what is known: plain values in the form of a deployment file, a deployment, or evidence that was read.
+        """Check plain values in the form of a deployment file, a deployment, or evidence that was read.
 
-        `focus` names fields, groups of fields, topics or rules for a verdict of their own, in `Advice.focus`; the answer stays the same.
-        The other arguments are those of `ask`. Waivers among the evidence count.
+        `focus` names fields, groups of fields, topics or rules for a separate verdict in `Advice.focus`; the answer stays the same. The
+        other arguments are as for `ask`. Waivers in the evidence are applied.
         """
         question = self.question(as_of, known)
         given = answers or {}
@@ -174,7 +173,7 @@ class Advisor:
     def versions(
         self, product: str, release: str = "", *, together_with: str = "", as_of: str | None = None, known: str | None = None
     ) -> Versions:
-        """Return the rules and rows on the life cycle of a release, and on what it goes together with, or with one other product."""
+        """Return the rules and rows on a release's life cycle and compatibility, optionally with one other product."""
         question, shelf = self.question(as_of, known), self._shelf()
         texts = (f"{product} {release}".strip(), *([together_with] if together_with else []))
         return versions_of([product_called(text, shelf) for text in texts], shelf, self.packs(question), question)
@@ -184,13 +183,13 @@ class Advisor:
         return coverage_of(self._shelf(), self._product(product))
 
     def question(self, as_of: str | None = None, known: str | None = None) -> Question:
-        """Return this advisor's packs and a day, as plans and cases take them."""
+        """Return this advisor's packs and dates in the form that plans and cases take."""
         today = time.strftime("%Y-%m-%d")
         now = "" if as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         return self._question._replace(as_of=_day(as_of or today), known=_day(known or today), now=now)
 
     def packs(self, question: Question) -> list[Compiled]:
-        """Return the compiled packs of the day of a `question`; they are shared, so change nothing in them."""
+        """Return the compiled packs for the dates of a `question`. They are shared and must not be modified."""
         key = (question.as_of, question.known)
         with self._lock:
             if key not in self._kept:

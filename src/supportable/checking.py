@@ -1,4 +1,4 @@
-"""Evidence and packs -> a judgement, in a format, and whether it is at the level that was asked for."""
+"""Checks evidence against packs, renders the result, and compares it with a required level."""
 
 from __future__ import annotations
 
@@ -34,12 +34,11 @@ from supportable.verdict.waivers import WaiverStatus, status_of
 def judge(
     deployment: Deployment, packs: Iterable[Pack], *, documents: Sequence[str] = (), as_of: str = NO_DAY, known: str = NO_DAY
 ) -> tuple[Verdict, ...]:
-    """Judge a deployment by packs: one verdict an issuer.
+    """Return one strict verdict per issuer.
 
-    `documents` narrows to the clauses of these documents. `as_of` is the day the deployment is judged for, `known` the day
-    up to which publications count (ISO dates). By default every publication counts, and what depends on the day, as the end of a life
-    cycle does, is not judged; the verdicts name it in `set_aside`. To judge many deployments, prepare once with
-    `prepare` and call `supportable.core.verdict.judge`.
+    `documents` selects the clauses of these documents. `as_of` is the date to check for and `known` the publication cut-off (ISO dates). By
+    default every publication counts, and date-dependent rules such as life cycles are skipped and listed in `set_aside`. For many
+    deployments, call `prepare` once and then `supportable.core.verdict.judge`.
     """
     return judge_deployment(deployment, prepare(packs, documents, as_of, known))
 
@@ -55,17 +54,17 @@ def check(
     cache: Path | None = None,
     issuers: Sequence[str] = (),
 ) -> Judgement:
-    """Read evidence and judge it by the packs that ship and `packs`, with the waivers among it; and answer for the whole deployment.
+    """Read evidence, check it against the shipped packs and `packs`, apply its waivers, and build the answer.
 
-    `now` is the moment (UTC) where `as_of` is today, so that a waiver ends in its own time zone; without it a waiver counts on the days
-    that it covers whole. With `issuers` nobody else is asked. With `documents` there is no answer: they are asked what they say, no more.
+    `now` is the current time (UTC) if `as_of` is today, so that a waiver expires in its own time zone; without it a waiver counts on the
+    days it covers in full. `issuers` limits the vendors. With `documents` there are only strict verdicts and no answer.
     """
     question = Question(documents=tuple(documents), packs=tuple(packs), as_of=as_of, known=known, now=now, cache=cache)
     return judge_evidence(paths, question, issuers=issuers)
 
 
 def judge_evidence(paths: Sequence[Path | str], question: Question, *, issuers: Sequence[str] = ()) -> Judgement:
-    """Read evidence and judge it as `check` does, by a question that was asked already."""
+    """Read and check evidence as `check` does, with the options given as a `Question`."""
     return judge_prepared(prepared(paths, question, closed=True), question, issuers=issuers)
 
 
@@ -86,7 +85,7 @@ def judge_prepared(made: Prepared, question: Question, *, issuers: Sequence[str]
 
 
 class Prepared(NamedTuple):
-    """Evidence that was read, the packs of a day to judge it by, and how the waivers among it stand."""
+    """Evidence that was read, the compiled packs to check it against, and the status of its waivers."""
 
     deployment: Deployment
     compiled: list[Compiled]
@@ -97,7 +96,7 @@ class Prepared(NamedTuple):
 
 
 def prepared(paths: Sequence[Path | str], question: Question, *, closed: bool = False) -> Prepared:
-    """Read evidence and make the packs ready; with `closed`, those that have nothing to say may stay closed."""
+    """Read evidence and compile the packs; with `closed`, packs that do not apply need not be loaded."""
     load_vocabularies(question.packs)
     reading = read_evidence(paths)
     # A waiver may be for any clause.
@@ -106,7 +105,7 @@ def prepared(paths: Sequence[Path | str], question: Question, *, closed: bool = 
 
 
 def with_packs(reading: Reading, compiled: list[Compiled], question: Question) -> Prepared:
-    """Return what was read beside the packs to judge it by."""
+    """Combine evidence that was read with the packs to check it against."""
     compiled = list(for_topics(compiled, reading.deployment))
     standings = status_of(reading.waivers, [one.pack for one in compiled], reading.deployment.name, question)
     return Prepared(
@@ -156,7 +155,7 @@ def render(
 
 
 def one_line(judgement: Judgement) -> str:
-    """Return the answer in one line; where only some documents were asked, the level by issuer."""
+    """Return the answer in one line; for selected documents, each vendor's level."""
     if judgement.answer is not None:
         from supportable.answer.text import one_line as line
 
@@ -170,9 +169,9 @@ def one_line(judgement: Judgement) -> str:
 
 
 def stands(judgement: Judgement, require: str, *, accept_assumptions: bool = False) -> str:
-    """Return `met`, `not met`, `undecided` or `nothing`: by the answer, or by the strict verdicts where only some documents were asked.
+    """Return `met`, `not met`, `undecided` or `nothing`, by the answer or, for selected documents, by the strict verdicts.
 
-    An answer that rests on what was taken for ordinary is `undecided` unless that is accepted.
+    An answer that depends on assumptions is `undecided` unless they are accepted.
     """
     answer = judgement.answer
     if answer is None or standing(judgement, require) == "nothing":
@@ -186,9 +185,9 @@ def stands(judgement: Judgement, require: str, *, accept_assumptions: bool = Fal
 
 
 def standing(judgement: Judgement, require: str) -> str:
-    """Return `met`, `not met`, `undecided` or `nothing`: whether every issuer that has something to say reaches a level.
+    """Return `met`, `not met`, `undecided` or `nothing`: whether every applicable strict verdict reaches a level.
 
-    `nothing` is also the standing of evidence in which no fact was read.
+    Evidence without any facts also gives `nothing`.
     """
     if judgement.empty:
         return "nothing"

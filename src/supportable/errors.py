@@ -35,7 +35,7 @@ from typing import NamedTuple
 
 
 class Place(NamedTuple):
-    """Where something stands: a file as the user may know it, a line and a column counted from 1."""
+    """A location: a file name that the user recognises, and a line and column counted from 1."""
 
     file: str
     line: int | None = None
@@ -46,7 +46,7 @@ class Place(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """One thing that is wrong: one sentence, where it stands, and what to do about it."""
+    """One problem: a message, its location, and a hint on how to fix it."""
 
     message: str
     place: Place | None = None
@@ -81,17 +81,17 @@ class SupportableError(Exception):
 
 
 class UsageError(SupportableError):
-    """The command was given something it cannot use."""
+    """The command was called with invalid arguments."""
 
 
 class ContradictionError(SupportableError):
-    """Sources disagree about a fact that a plan would be built on; `headline` is that of the answer which `check` gives."""
+    """Sources disagree about a fact that a plan needs; `headline` is the headline that `check` gives."""
 
     headline: str = ""
 
 
 class EvidenceError(SupportableError):
-    """One file of evidence cannot be used; the rest goes on."""
+    """One evidence file cannot be used; the others are still read."""
 
 
 class UnreadableEvidence(EvidenceError):
@@ -106,7 +106,7 @@ class _ManyProblems(SupportableError):
 
 
 class WrittenEvidenceError(_ManyProblems):
-    """A file that a person wrote beside the evidence has problems, and that person can mend them; `problems` holds all of them."""
+    """A hand-written file among the evidence has errors; `problems` holds all of them."""
 
 
 class DeploymentFileError(WrittenEvidenceError):
@@ -138,19 +138,19 @@ class LabError(_ManyProblems):
 
 
 class TrialsError(SupportableError):
-    """Trials cannot be performed, kept or resumed; what is in the journal stays."""
+    """Trials cannot be run, saved or resumed; the journal is unchanged."""
 
 
 class EventError(SupportableError):
-    """A value cannot be an event of a case, or a text is not one."""
+    """A value or text is not a valid case event."""
 
 
 class StoreError(SupportableError):
-    """A store of cases cannot be used; what it had acknowledged is still there."""
+    """A case store cannot be used; acknowledged writes are intact."""
 
 
 class CaseConflict(StoreError):
-    """Another writer was first: nothing of this append was kept."""
+    """Another writer appended first; nothing from this append was saved."""
 
 
 class UnknownCase(StoreError):
@@ -166,11 +166,11 @@ class InventoryError(SupportableError):
 
 
 class OutputError(SupportableError):
-    """The rows of a fleet cannot be written; nothing was written, and what was there before is as it was."""
+    """The fleet's rows cannot be written; any existing output is unchanged."""
 
 
 class CaseFileError(_ManyProblems):
-    """An exported case has problems, and nothing of it was kept; `problems` holds all of them."""
+    """An exported case has errors and was not imported; `problems` holds all of them."""
 
 
 class CaseError(SupportableError):
@@ -178,11 +178,11 @@ class CaseError(SupportableError):
 
 
 class EngineError(SupportableError):
-    """An engine cannot judge a fleet; nothing of the result was kept."""
+    """An engine cannot check a fleet; no result was saved."""
 
 
 def reason_of(error: OSError) -> str:
-    """Return why the system refused something, for the middle of a sentence.
+    """Return the operating system's error message in lower case, for use inside a sentence.
 
     >>> reason_of(FileNotFoundError(2, "No such file or directory"))
     'no such file or directory'

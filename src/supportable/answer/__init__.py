@@ -1,1 +1,1 @@
-"""The answer that a person reads: one status for the whole deployment, what is wrong and how to mend it, and what it rests on."""
+"""Builds the answer that users read: one status for the whole deployment, with its problems, fixes and assumptions."""

@@ -1,4 +1,4 @@
-"""What was assumed and can still change the status, with the assumptions first that are most likely to change it."""
+"""Lists the assumptions that could still change the status, the most influential first."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from supportable.policy.compile import FALSE, TRUE
 from supportable.policy.defaults import AS_REQUIRED, Default
 
 ALWAYS_NAMED = ("workload.product", "nodes.virtual", "nodes.hypervisor")
-"""What decides who is involved: where it was assumed, the answer says so."""
+"""These fields determine which vendors are involved, so an assumption about them is always listed."""
 
 _ALL_NODES = Assumed(
     text="there are no other nodes, or they are configured like those listed",
@@ -33,7 +33,7 @@ _ALL_NODES = Assumed(
 
 
 class Weight(IntEnum):
-    """How directly an assumed fact decides the status. One wrong value is enough where a rule that is known to apply requires it."""
+    """How directly an assumed fact affects the status; lower values are listed first."""
 
     LIFE_CYCLE = 0
     ENDS_SUPPORT = 1
@@ -43,7 +43,7 @@ class Weight(IntEnum):
 
 
 def assumptions(ground: Ground, settled: Settled, strict: Sequence[Judged], *, answered: set[str]) -> tuple[Assumed, ...]:
-    """Return one assumption for each wording and value. `answered` are the fields that a clause which holds reads."""
+    """Return one assumption per wording and value. `answered` are the fields that a passing clause reads."""
     entries = settled.supposed.entries
     weights = _weights(ground, settled, strict)
     for name in ALWAYS_NAMED:
@@ -71,12 +71,12 @@ def _listed(fields: Sequence[str], settled: Settled, known: Deployment) -> Itera
 
 
 def _with_values(says: str, known: Deployment) -> str:
-    """Return a wording with the value of each field that it names in braces."""
+    """Replace each `{field}` in a text with the field's value."""
     return re.sub(r"\{([\w.]+)\}", lambda found: str(known.values.get(found[1], "unknown")), says) if "{" in says else says
 
 
 def _is_asked(entry: Default, known: Deployment) -> bool:
-    """Return whether a default has a question that is still open. A question is about the first field of its default."""
+    """Return whether a default has an unanswered question. The question is about the default's first field."""
     subject = next(iter(entry.values))
     owners = known.listing("nodes").items if subject in FIELDS and FIELDS[subject].listing else (known,)
     return bool(entry.question) and not (owners and all(subject in owner.values for owner in owners))
@@ -92,10 +92,10 @@ def _is_contradicted(entry: Default, known: Deployment) -> bool:
 
 
 def _weights(ground: Ground, settled: Settled, strict: Sequence[Judged]) -> dict[str, Weight]:
-    """Return the assumed fields that a requirement rests on which known facts alone leave open.
+    """Return the weight of each assumed field that an otherwise undecided requirement depends on.
 
-    Where several of them each keep a clause from applying, one is enough: the others could change nothing by themselves. It is one that
-    people are asked for, if there is any.
+    If several assumed fields each stop a clause from applying, only one is listed, because none can change the result alone. A field that
+    has a question is preferred.
     """
     entries = settled.supposed.entries
     found: dict[str, Weight] = {}
@@ -117,7 +117,7 @@ def _weights(ground: Ground, settled: Settled, strict: Sequence[Judged]) -> dict
 
 
 def _assumed_for(judged: Judged, looks: Looks) -> tuple[Weight | None, frozenset[str]]:
-    """Return the assumed fields that the outcome of a clause rests on, with their weight; `None` where they keep it from applying."""
+    """Return the weight and the assumed fields behind a clause's outcome; the weight is `None` if they stop it from applying."""
     applies, requires = looks.at(judged)
     scope = supposed_in(applies.reads)
     fields = frozenset(scope | supposed_in(requires.reads))

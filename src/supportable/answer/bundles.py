@@ -1,6 +1,6 @@
-"""The bundles of `collect` behind a deployment -> the nodes on which to collect too, and the files that gave nothing.
+"""Reports gaps in the bundles from `collect`: nodes without a bundle, and files that gave no facts.
 
-The verdicts know nothing of a node without a bundle. The answer takes it to be like one that has a bundle, says so, and asks for it.
+The strict verdicts know nothing about a node without a bundle. The answer assumes it matches a collected node and asks for its bundle.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ _FIELDS = ("nodes",)
 
 
 def nodes_left(deployment: Deployment) -> tuple[str, ...]:
-    """Return the nodes without a bundle whose system nothing else tells; none where no node was collected."""
+    """Return the nodes that have neither a bundle nor a known operating system; empty if no node was collected."""
     collected = {item_key("nodes", bundle.machine) for bundle in deployment.collected}
     nodes = deployment.listing("nodes").items if collected else ()
     return tuple(node.name for node in nodes if item_key("nodes", node.name) not in collected and _SYSTEM not in node.facts)
 
 
 def with_nodes_left(deployment: Deployment) -> tuple[Deployment, Assumed | None]:
-    """Return the deployment in which those nodes are like the first that was collected, and that assumption."""
+    """Copy the first collected node's facts to the uncollected nodes; return the deployment and that assumption."""
     left = nodes_left(deployment)
     nodes = deployment.listing("nodes")
     model = next((node for node in nodes.items if node.name not in left), None) if left else None
@@ -41,13 +41,13 @@ def with_nodes_left(deployment: Deployment) -> tuple[Deployment, Assumed | None]
 
 
 def collect_there(deployment: Deployment) -> Asked:
-    """Return the one question for all that the bundles of those nodes would tell."""
+    """Return the question that asks for the bundles of the uncollected nodes."""
     text = f"What does `supportable collect` find on {_few(nodes_left(deployment))}?"
     return Asked(text, _FIELDS, "Run it there too, and pass all bundles to `check` together")
 
 
 def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: Sequence[Asked]) -> Iterator[str]:
-    """Yield a sentence each for the files that were not read or not collected, and for the nodes left that no question names."""
+    """Yield sentences about unread files, uncollected files, and uncollected nodes that no question mentions."""
     kept = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name, _ in bundle.kept}
     unasked = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name in bundle.unasked}
     lacking = {file for bundle in deployment.collected for file, _ in bundle.lacking}

@@ -1,7 +1,4 @@
-"""Clauses and how they came out -> which questions they answer, and which nobody does.
-
-In: judged clauses of the issuers that are involved, and a deployment. Out: for each question that must be answered, the clauses that do.
-"""
+"""Finds the questions that must be answered for a deployment, and the clauses that answer each."""
 
 from __future__ import annotations
 
@@ -20,14 +17,14 @@ NAMING = (
     "cluster.service", "workload.product", "workload.release", "workload.topology", "nodes.os.release", "nodes.virtual", "nodes.hypervisor",
     "nodes.cloud",
 )  # fmt: skip
-"""These say what a system is, and not how it is built."""
+"""Fields that identify a system, as opposed to describing its configuration."""
 
 _SAYING = ("requirement", "statement")
-"""A recommendation that is followed says nothing of support."""
+"""Clause kinds that can answer a question. Following a recommendation proves nothing about support."""
 
 
 class Judged(NamedTuple):
-    """A clause, its pack, and the code of its outcome for the deployment with what is ordinary."""
+    """A clause, its pack, and its outcome code for a deployment."""
 
     clause: Clause
     pack: Pack
@@ -35,7 +32,7 @@ class Judged(NamedTuple):
 
 
 def passage_of(one: Judged) -> Passage:
-    """Return a clause as something to read."""
+    """Return a clause and its source for display."""
     document = one.pack.document(one.clause.citation.document)
     return Passage(issuer=one.pack.issuer, clause=one.clause.id, text=one.clause.says, document=document.title, address=document.address)
 
@@ -63,12 +60,12 @@ def can_answer(needed: Needed, clause: Clause, pack: Pack) -> bool:
 
 
 def is_life_cycle(pack: Pack) -> bool:
-    """Whether a pack holds days on which support ends."""
+    """Return whether a pack holds end-of-support dates."""
     return pack.life_cycle
 
 
 def fields_required(clause: Clause, pack: Pack) -> list[str]:
-    """Return the fields that a clause reads in what it requires."""
+    """Return the fields read by a clause's `requires`, or by `applies` if it has none."""
     return list(dict.fromkeys(fields_in(clause.requires or clause.applies, pack.matrices)))
 
 
@@ -76,7 +73,7 @@ Holding = list[tuple[Judged, tuple[str, ...]]]
 
 
 def holding_of(judged: Iterable[Judged]) -> Holding:
-    """Return the clauses that apply and hold, each with the fields that it reads."""
+    """Return the clauses that apply and pass, each with the fields it reads."""
     return [
         (one, fields_in(one.clause.applies, one.pack.matrices) + fields_in(one.clause.requires, one.pack.matrices))
         for one in judged
@@ -85,7 +82,7 @@ def holding_of(judged: Iterable[Judged]) -> Holding:
 
 
 def answering(needed: Needed, holding: Holding) -> list[Judged]:
-    """Return the clauses that apply, hold and answer a question, first those that name it."""
+    """Return the passing clauses that answer a question, starting with those that name it in `answers`."""
     about = {*needed.requires, *needed.requires_any, *needed.reads, *needed.reads_any}
     near = [one for one, read in holding if one.clause.answers or not about or not about.isdisjoint(read)]
     found = [one for one in near if one.clause.kind in _SAYING and can_answer(needed, one.clause, one.pack)]
@@ -93,7 +90,7 @@ def answering(needed: Needed, holding: Holding) -> list[Judged]:
 
 
 def compares(field: str, judged: Sequence[Judged]) -> bool:
-    """Return whether a requirement that applies compares the nodes in a field, or asks a table about all of them."""
+    """Return whether an applicable requirement compares a field across the nodes."""
     for one in judged:
         # One that waits for a fact compares them, too: the fact is asked for.
         if one.code in (TRUE, UNKNOWN) and one.clause.kind == "requirement" and one.clause.requires is not None:

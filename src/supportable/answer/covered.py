@@ -1,4 +1,4 @@
-"""The questions that must be answered -> what is in order, what no document covers, and which facts a question lacks."""
+"""Sorts the required questions into passed checks, points that no document covers, and points that lack facts."""
 
 from __future__ import annotations
 
@@ -27,16 +27,17 @@ from supportable.policy.defaults import defaults
 from supportable.policy.required_questions import Needed, node_differences
 
 _NONE_IS_A_SETTING = ("cluster.scsi_bus_sharing",)
-"""Of other fields `none` says that a thing is not used, which needs no document."""
+"""For any other field, `none` means that a feature is unused, which needs no document."""
 _PARTS_OF_A_RELEASE = ("nodes.os.minor_release", "nodes.os.service_pack")
 """These are compared within one release only."""
 
 
 class Covered(NamedTuple):
-    """What is in order, what no document covers, the fields without which a question cannot be put, and those read by what holds.
+    """The result of checking the required questions.
 
-    `silent` are the clauses that leave a question open whatever becomes known, `about` the fields of what no document covers.
-    `conditions` are those on which topics are allowed.
+    `fine` are the passed checks, `lacking` the fields needed before a question can be checked, `read` the fields read by passing clauses.
+    `silent` are clauses that stay undecided whatever becomes known, `about` the fields of the uncovered points, and `conditions` the
+    conditions under which topics are allowed.
     """
 
     fine: tuple[Fine, ...]
@@ -49,7 +50,7 @@ class Covered(NamedTuple):
 
 
 def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief: bool) -> Covered:
-    """Return which questions are answered, and which are not; `brief` leaves out what is in order."""
+    """Check which required questions are answered; `brief` omits the passed checks."""
     topics = topic_results(settled)
     fine = list(topics.fine)
     not_covered: list[tuple[str, Iterable[str]]] = list(topics.not_covered)
@@ -114,21 +115,21 @@ def _left_open(silent: Judged) -> tuple[str, list[str]]:
 
 
 def _about_more(silent: Judged, needed: Needed, *, known: Deployment) -> bool:
-    """Whether a document is silent on how the system is built, as somebody said it, and the question is about something else."""
+    """Return whether an undecided clause also reads a stated configuration fact that the question is not about."""
     about = {*fields_of(needed), *NAMING} - ({"workload.product"} if needed.by_product else set())
     stated = set(known.values).union(*(one.values for one in known.listing("nodes").items))
     return not stated.isdisjoint(set(fields_required(silent.clause, silent.pack)) - about)
 
 
 def _asked_about(answer: Judged, settled: Settled) -> bool:
-    """Whether an answer rests on something supposed that people are asked about: then nobody may call it in order."""
+    """Return whether a clause passes by an assumption that the user is asked to confirm; it is then not listed as passed."""
     entries = settled.supposed.entries
     _, requires = settled.looks.at(answer)
     return any(entries[one].question for one in supposed_in(requires.reads) if one in entries)
 
 
 def _fine(needed: Needed, answers: Sequence[Judged], deployment: Deployment) -> Iterator[Fine]:
-    """Yield what is in order; where it ends on a day, once for each release, with the first day that a clause names."""
+    """Yield the passed checks for a question. One with an end date is yielded per release, with the earliest date."""
     one = answers[0]
     for part in _by_release(deployment) if "{end}" in needed.fine and "nodes.os.release" in needed.reads else [deployment]:
         ends = [end.day for answer in answers for end in [last_day(answer.clause, matrices_of(answer), part)] if end is not None]
@@ -157,12 +158,12 @@ def fields_of(needed: Needed) -> set[str]:
 
 
 def _raised_by(needed: Needed) -> set[str]:
-    """Return the fields whose values raise a question; one that is asked for a whole family of releases is not about the release."""
+    """Return the fields whose values trigger a question. A test for a whole release family does not count."""
     return {atom.field for atom in atoms_of(needed.when) if not is_family_test(atom)}
 
 
 def _unusual(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]]]:
-    """Yield the known facts that differ from what is ordinary, but for those `read` by a clause or by a question that was put."""
+    """Yield a question for each known fact that differs from its default and is not in `read`."""
     # What is ordinary for a whole cluster may depend on its nodes, too.
     around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
     unread = {field for values in around for field in values} - read
@@ -185,7 +186,7 @@ def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Con
 
 
 def _different(known: Deployment, judged: Sequence[Judged]) -> Iterator[tuple[str, list[str]]]:
-    """Yield in what the nodes are known to differ where no requirement compares them."""
+    """Yield the known differences between nodes that no requirement compares."""
     nodes = known.listing("nodes").items
     for one in node_differences():
         within = "nodes.os.release" if one.field in _PARTS_OF_A_RELEASE else ""

@@ -1,7 +1,6 @@
-"""A large cluster -> the same cluster with few nodes to look at: those of which the same is known stand for each other.
+"""Collapses identical nodes, so that an answer for a thousand nodes costs as much as one for a few.
 
-In: a deployment. Out: one whose listing of nodes still has its length, while whoever goes through it meets one node of each kind. So an
-answer about a thousand nodes costs as much as one about a few, and a limit on their number still counts all.
+Iterating over the collapsed listing yields one node of each kind, but its length stays the full count, so node limits still work.
 """
 
 from __future__ import annotations
@@ -16,12 +15,12 @@ One = TypeVar("One")
 
 
 class Crowd(tuple[One, ...]):
-    """Nodes, or what is known of them, that stand for more: `len` is the number of all."""
+    """A tuple of representative nodes whose `len` is the number of nodes they represent."""
 
     size: int
 
     def __new__(cls, items: Iterable[One], size: int) -> Crowd[One]:
-        """Return the nodes that stand for `size` nodes."""
+        """Create the representatives of `size` nodes."""
         made = super().__new__(cls, items)
         made.size = size
         return made
@@ -34,7 +33,7 @@ class Crowd(tuple[One, ...]):
 
 
 def with_few_nodes(deployment: Deployment) -> Deployment:
-    """Return the deployment with few nodes to go through."""
+    """Return the deployment with identical nodes collapsed."""
     nodes = deployment.listing("nodes")
     kinds: dict[object, Item] = {}
     for one in nodes.items:
@@ -47,7 +46,7 @@ def with_few_nodes(deployment: Deployment) -> Deployment:
 
 
 def with_usual(deployment: Deployment) -> Deployment:
-    """Return the deployment with all that follows from its facts, what is usual included; its nodes stand for as many as before."""
+    """Return the deployment with all derived facts, including the usual ones; the node count is preserved."""
     made = derive(deployment, for_answer=True)
     nodes = made.listing("nodes")
     items = like(deployment.listing("nodes").items, nodes.items)
@@ -55,12 +54,12 @@ def with_usual(deployment: Deployment) -> Deployment:
 
 
 def like(items: tuple[Item, ...], changed: Iterable[Item]) -> tuple[Item, ...]:
-    """Return changed nodes that stand for as many as the given ones."""
+    """Return the changed nodes with the same node count as the given ones."""
     return Crowd(changed, items.size) if isinstance(items, Crowd) else tuple(changed)
 
 
 def listings_with_few(deployment: Deployment) -> Listings:
-    """Return the listings in the form that compiled packs read, of which the length of a crowd is that of all."""
+    """Return the listings in the form that compiled packs read, preserving the count of collapsed nodes."""
     listings = dict(listings_of(deployment))
     items = deployment.listing("nodes").items
     if isinstance(items, Crowd):

@@ -1,7 +1,6 @@
-"""What leaves support, and when: the releases of a deployment whose life cycle is known.
+"""Lists the end-of-support dates of a deployment's releases.
 
-In: a judgement by packs of life cycles. Out: last days, each with what ends. A requirement may hold by what was
-taken for ordinary, such as the newest version of a hypervisor; only the end of a release that somebody named is listed.
+A requirement can pass by an assumption, such as the newest hypervisor version. Only releases that were actually stated are listed.
 """
 
 from __future__ import annotations
@@ -20,21 +19,21 @@ from supportable.verdict.judge import Judgement
 
 
 class Ending(NamedTuple):
-    """The last day of support, and what leaves it."""
+    """The last date of support, and a sentence about what ends."""
 
     day: str
     text: str
 
 
 class LifeCycles(NamedTuple):
-    """What leaves support, the first end of each release; and what has left it."""
+    """The next end of support for each release, and the releases whose support has already ended."""
 
     endings: tuple[Ending, ...]
     ended: tuple[Problem, ...]
 
 
 def life_cycles_of(judgement: Judgement) -> LifeCycles:
-    """Return what is known of the life cycles of a single machine, or of a product alone."""
+    """Return the life-cycle information for a single machine or a single product."""
     ground = ground_of(judgement)
     strict = [one for one in ground.run(ground.known) if is_life_cycle(one.pack)]
     failed = failures(ground.known, [one for one in strict if one.code == FALSE and ground.counts(one)], strict)

@@ -1,4 +1,4 @@
-"""A clause that holds today x a deployment -> the last day on which the tables that it asks list the deployment, and what ends then."""
+"""Finds the last date on which a passing clause's tables list a deployment, and the release whose support ends then."""
 
 from __future__ import annotations
 
@@ -21,16 +21,16 @@ NEVER = "9999-12-31"
 
 
 class End(NamedTuple):
-    """A last day, and the name of the node whose release ends then; `None` where it is about the whole deployment."""
+    """A last date, and the node whose release ends then (`None` for the whole deployment)."""
 
     day: str
     item: str | None
 
 
 def last_day(clause: Clause, matrices: Mapping[str, Matrix], deployment: Deployment) -> End | None:
-    """Return the last day on which the clause holds by its tables, `None` where they name no end.
+    """Return the last date on which the clause passes by its tables, or `None` if they give no end.
 
-    The first end among the nodes counts; so does the first among the rows that list one of them, or the last where rows lapse.
+    The earliest end among the nodes counts. For one node it is the earliest among the rows that list it, or the latest if rows lapse.
     """
     if clause.requires is None or not any(isinstance(one, InMatrix) for one in walk(clause.requires)):
         return None
@@ -77,13 +77,13 @@ def release_field(judged: Judged) -> str | None:
 
 
 def what_ends(end: End, judged: Judged, deployment: Deployment) -> str | None:
-    """Return which release leaves support at the end of a life cycle, `None` where the deployment names none."""
+    """Return a sentence naming the release that reaches end of support, or `None` if the deployment states none."""
     release = release_name(end, judged, deployment)
     return None if release is None else end_of_support(release[1])
 
 
 def release_name(end: End, judged: Judged, deployment: Deployment) -> tuple[str, str] | None:
-    """Return the field and the name of the release that a life cycle is about, `None` where the deployment names none."""
+    """Return the field and name of the release that a life cycle is about, or `None` if the deployment states none."""
     field, products = release_field(judged), {entry.field: entry.name for entry in release_fields()}
     if field is None:
         return None

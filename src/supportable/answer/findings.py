@@ -1,4 +1,4 @@
-"""Requirements that fail by known facts -> what is the matter, what it leaves, and whether something that can be bought would lift it."""
+"""Turns failed requirements into problems: the description, the remaining support level, and any paid offer that would help."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ from supportable.verdict.explain import Explainer
 
 
 class Failure(NamedTuple):
-    """A requirement that fails, the level that it leaves, and the offer that would lift it; `bought` where the deployment has it.
+    """A failed requirement, the support level that remains, and the offer that would lift it.
 
-    `included`: it has it by its edition or platform, and nobody named a purchase.
+    `bought` is true if the deployment has the offer, `included` if it comes with the edition or platform and no purchase was stated.
     """
 
     judged: Judged
@@ -38,13 +38,13 @@ class Failure(NamedTuple):
 
     @property
     def offered(self) -> str:
-        """The name of the offer, as those who have it here know it."""
+        """The name of the offer, or its name as an included benefit."""
         assert self.offer is not None
         return self.offer.included if self.included else self.offer.name
 
     @property
     def stands(self) -> bool:
-        """Whether it fails whatever was bought."""
+        """Whether the failure is certain, because no offer can lift it."""
         return self.offer is None
 
 
@@ -70,7 +70,7 @@ def failures(deployment: Deployment, failed: Iterable[Judged], judged: Sequence[
 
 
 def _level(failing: Judged, failed: Sequence[Judged]) -> Level:
-    """Return the level that a requirement leaves: none, if its tier depends on another requirement that fails too."""
+    """Return the level that remains after a failure: unsupported if its tier depends on another failed requirement."""
     tier = failing.pack.tier(failing.clause.caps or "")
     needed = [question for question in required_questions() if question.id == tier.provided] if tier.provided else ()
     unmet = any(can_answer(question, other.clause, other.pack) for question in needed for other in failed if other is not failing)
@@ -89,7 +89,10 @@ def _names_a_purchase(offer: Offer, deployment: Deployment) -> bool:
 
 
 def _without_what_includes_it(deployment: Deployment) -> Deployment:
-    """Return the deployment in which a node that is said to have no extended support runs nowhere where that is free, unless stated."""
+    """For nodes stated to have no extended support, treat an unknown cloud or hypervisor as absent.
+
+    Some platforms include extended support for free, so an unknown platform would leave the offer undecided.
+    """
     nodes = deployment.listing("nodes")
     nowhere = dict.fromkeys(("nodes.cloud", "nodes.hypervisor"), Absent(()))
     items = tuple(
@@ -107,12 +110,12 @@ def matrices_of(judged: Judged) -> Mapping[str, Matrix]:
 
 
 def problem_of(failure: Failure, looks: Looks) -> Problem:
-    """Return a failed requirement as what is the matter here, with the way out and the vendor's own words."""
+    """Return a failed requirement as a problem, with its fix and the vendor's quotation."""
     return worded(failure, looks)[0]
 
 
 def worded(failure: Failure, looks: Looks) -> tuple[Problem, bool]:
-    """Return a failure in words, and whether they are the clause's `failed` sentence."""
+    """Return the problem for a failure, and whether its text is the clause's own `failed` sentence."""
     unless = f"you bought {failure.offer.name}" if failure.offer is not None and not failure.bought else None
     return looks.worded(failure.judged, (failure.level, unless), work=partial(_in_words, failure, looks, unless))
 
@@ -140,7 +143,7 @@ def _in_words(failure: Failure, looks: Looks, unless: str | None) -> tuple[Probl
 
 
 def matter_of(clause: Clause, pack: Pack, deployment: Deployment) -> str:
-    """Return what is the matter where a requirement fails: its own sentence for that, or the rule as not met."""
+    """Describe a failed requirement: its `failed` sentence, or else the rule marked as not met."""
     judged = Judged(clause, pack, FAILED)
     return _matter(clause, Places(pack.issuer, deployment, *_why_failed(judged, Looks(deployment)), _ended_by(judged, deployment)))
 
@@ -154,7 +157,7 @@ def _not_met(clause: Clause) -> str:
 
 
 def _why_failed(judged: Judged, looks: Looks) -> tuple[tuple[Read, ...], str | None]:
-    """Return the facts that a failed requirement rests on, and the day on which what allowed them ended."""
+    """Return the facts behind a failed requirement, and the date on which their support ended."""
     clause, pack, deployment = judged.clause, judged.pack, looks.deployment
     # Of the rows that list one node, the first to end rules it out; where rows lapse, it is listed until the last one does.
     days: dict[tuple[str, str | None], list[str]] = {}
@@ -166,14 +169,14 @@ def _why_failed(judged: Judged, looks: Looks) -> tuple[tuple[Read, ...], str | N
 
 
 def _ended_by(judged: Judged, deployment: Deployment) -> set[str]:
-    """Return the fields that the expired rows of a clause test: their last day belongs to these values alone."""
+    """Return the fields that a clause's expired rows test; the end date applies only to these values."""
     expired = {(row.matrix, row.row) for row in endings(judged.clause, judged.pack.matrices, deployment)}
     rows = (row for matrix in judged.pack.matrices for row in (*matrix.rows, *matrix.ended) if (matrix.id, row.id) in expired)
     return {cell.field for row in rows for cell in row.cells if cell is not None} if expired else set()
 
 
 def _last_of_all(clause: Clause, pack: Pack, deployment: Deployment) -> str | None:
-    """Return the last day of all rows that may be meant, where a service pack is not known; `None` where one goes on."""
+    """Return the latest end date of all rows that could match an unknown service pack; `None` if one has no end."""
     asked = set(matrices_read(clause._replace(applies=clause.requires or clause.applies)))
     items = deployment.listing("nodes").items
     days: set[str | None] = set()
@@ -184,9 +187,9 @@ def _last_of_all(clause: Clause, pack: Pack, deployment: Deployment) -> str | No
 
 
 def _end_of(row: Row) -> str | None:
-    """Return the last day on which a row listed something; of one that rules out from a day on, the day before.
+    """Return the last date on which a row allowed something; for a row that rules out from a date, the day before.
 
-    A row that rules out from the day of its publication says only that it was over by then.
+    A row that rules out from its own publication date gives no end date: support may have ended at any earlier time.
     """
     if row.over:
         return row.dates.until

@@ -1,4 +1,4 @@
-"""A closer look at an answer: what the rules make of single facts, and which facts no rule read. Neither changes the answer."""
+"""Inspects an answer: how the rules treat individual facts, and which facts no rule read. Neither changes the answer."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ _ORDER = (FAILED, NOT_FOLLOWED, UNDECIDED, WAIVED, PASSED, APPLIES)
 
 
 class Outcome(NamedTuple):
-    """How one rule came out: `failed`, `advice-not-followed`, `undecided`, `waived`, `passed`, or `applies` where it has no condition.
+    """The result of one rule: `failed`, `advice-not-followed`, `undecided`, `waived`, `passed`, or `applies` (no condition).
 
-    `text` says what is wrong, else what the rule says. A rule that allows a topic may do so `provided` something. `assumes` are the
-    fields that nobody stated and a pass rests on, `missing` those that an undecided rule waits for.
+    `text` describes the problem, or else the rule. `provided` is the condition under which a topic is allowed. `assumes` are the assumed
+    fields that a pass depends on, and `missing` the fields that an undecided rule needs.
     """
 
     issuer: str
@@ -60,7 +60,7 @@ class Focus(NamedTuple):
 
 
 class Inspection:
-    """The rules behind one answer, as they came out with its assumptions."""
+    """The rules behind one answer, evaluated with its assumptions."""
 
     def __init__(self, judgement: Judgement, answer: Answer) -> None:
         self._answer, self._judgement = answer, judgement
@@ -72,7 +72,7 @@ class Inspection:
 
     @cached_property
     def _reads(self) -> list[tuple[Judged, set[str]]]:
-        """The clauses that may apply, each with the fields that it reads, and those from which they follow."""
+        """The clauses that may apply, each with the fields it reads and the fields those are derived from."""
         inputs: dict[str, set[str]] = {}
         present = _facts_of(self._ground.known)
         for rule in derived.rules():
@@ -87,7 +87,7 @@ class Inspection:
         return found
 
     def not_judged(self) -> tuple[str, ...]:
-        """Return the stated fields and topics that no rule for this system reads. Those that name the system choose the rules."""
+        """Return the stated fields and topics that no rule for this system reads, except those that identify the system."""
         read = {field for judged, fields in self._reads if judged.code in (TRUE, FALSE) or self._ground.counts(judged) for field in fields}
         present = _facts_of(self._judgement.deployment)
         values = self._judgement.deployment.values

@@ -1,4 +1,4 @@
-"""A judgement -> what its answer is made from: whose product runs there, their packs, and how a clause comes out for a deployment."""
+"""The context from which an answer is built: the vendors involved, their packs, and a way to run them on a deployment."""
 
 from __future__ import annotations
 
@@ -26,13 +26,11 @@ from supportable.verdict.waivers import WaiverStatus, waive
 
 
 class Ground(NamedTuple):
-    """What an answer is made from: known facts, the open packs of the issuers that are involved, and the waivers that count, by clause.
+    """The known facts, the loaded packs of the vendors involved, and the valid waivers by clause id.
 
-    A waived clause lowers the level to what its waiver leaves.
-
-    `system_elsewhere`: the maker of the nodes' operating system was not asked, or they have none.
-    `read_by`: the readers that read a file to its end. `looked_for`: what the packs of all issuers know to be missing.
-    `read_on`: the newest day on which a document of the packs was read. `unsigned`: the packs that came by an unsigned update.
+    A waived clause lowers the level only to what its waiver grants. `system_elsewhere` is true if the operating system's vendor was not
+    selected or the nodes have none. `read_by` are the readers that read a file completely, `looked_for` the documents that any pack knows
+    to be missing, `read_on` the latest retrieval date of a document, and `unsigned` the packs installed by an unsigned update.
     """
 
     known: Deployment
@@ -47,7 +45,7 @@ class Ground(NamedTuple):
     unsigned: tuple[str, ...] = ()
 
     def run(self, deployment: Deployment) -> list[Judged]:
-        """Return how every clause of the packs comes out for a deployment; those that do not apply are left out."""
+        """Return the outcome of every clause that may apply to a deployment."""
         listings = listings_with_few(deployment)
         found: list[Judged] = []
         for compiled in self.packs:
@@ -59,7 +57,7 @@ class Ground(NamedTuple):
         return found
 
     def runner(self, judged: Sequence[Judged]) -> Callable[[Deployment], Iterator[int]]:
-        """Return what yields how some clauses come out for another deployment; a pack is run when the first of its clauses is asked for."""
+        """Return a function that yields these clauses' outcome codes for another deployment, running each pack on first use."""
         packs = {id(one.pack): one for one in self.packs}
         places = [(id(one.pack), list(map(id, one.pack.clauses)).index(id(one.clause))) for one in judged]
 
@@ -88,7 +86,7 @@ def _codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Se
 
 
 def ground_of(judgement: Judgement) -> Ground:
-    """Return what the answer to a judgement is made from."""
+    """Return the context for answering a judgement."""
     packs = [compiled for one in judgement.verdicts for compiled in one.packs]
     applying = {one.issuer for one in judgement.verdicts if one.surely_applies}
     ground = ground_by(judgement.deployment, packs, applying=applying, waivers=judgement.waivers)
@@ -96,7 +94,7 @@ def ground_of(judgement: Judgement) -> Ground:
 
 
 def ground_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: Memory) -> Ground:
-    """Return the same without a judgement, and without waivers: verdicts are made by a user's own issuers alone."""
+    """Return the context without a judgement or waivers; strict verdicts are computed only for the user's own issuers."""
     listed = involved_issuers()
     own = [one for one in packs if one.pack.issuer not in listed]
     applying = {one.issuer for one in judge(deployment, own) if one.surely_applies} if own else ()
@@ -111,9 +109,9 @@ def ground_by(
     waivers: Sequence[WaiverStatus] = (),
     memory: Memory | None = None,
 ) -> Ground:
-    """Return what an answer by these packs is made from.
+    """Return the context for answering by these packs.
 
-    An issuer is involved whose product is known to run there; that of a user's own pack where it is among those surely `applying`.
+    A vendor is involved if its product is known to run there. The issuer of a user's own pack is involved if it is in `applying`.
     """
     known = with_usual(with_few_nodes(deployment))
     fields, involving = _involving()
@@ -131,12 +129,12 @@ def ground_by(
 
 
 _Fitting = frozenset[tuple[str, bool]]
-"""Issuers whose product runs somewhere, each with whether that product is the operating system."""
+"""The issuers whose product runs on a node, each with whether that product is the operating system."""
 
 
 @per_catalogue
 def _involving() -> tuple[tuple[str, ...], Callable[[tuple[object, ...]], _Fitting]]:
-    """Return the fields that decide who is involved, and a function from their values on one node to those who are."""
+    """Return the fields that determine the vendors involved, and a function from one node's values to those vendors."""
     lines = [(issuer, line) for issuer, conditions in involved_issuers().items() for line in conditions]
     fields = tuple(dict.fromkeys(atom.field for _, line in lines for atom in atoms_of(line)))
 
@@ -180,7 +178,7 @@ def _names_a_system(condition: Condition) -> bool:
 
 
 def _on_topics(packs: Sequence[Compiled], known: Deployment) -> Iterator[Compiled]:
-    """Yield the clauses about topics of issuers that promise nothing for the whole, where one of them surely applies."""
+    """Yield the topic clauses of vendors that are not otherwise involved, if at least one certainly applies."""
     for compiled in packs:
         clauses = [clause for clause in compiled.pack.clauses if clause.part_of]
         own = compiled if is_about_topics(compiled.pack) or not clauses else only_topics(compiled.pack, clauses)

@@ -1,4 +1,4 @@
-"""A field x what is known of the deployment -> how to find the fact on the platform at hand."""
+"""Explains how to find a missing fact on the deployment's platform."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ _NOT_IN_IT = Way("the output you provided does not show it: add it to a deployme
 
 
 def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ()) -> str:
-    """Return the hint of a field, without the commands of another system or product, and those whose output was `read_by` a reader.
+    """Return the hint for a field, omitting commands for other platforms and commands whose output was already `read_by` a reader.
 
-    Where sources disagree, no command helps: the hint is what each says.
+    If sources disagree, no command helps, so the hint lists what each source says.
     """
     fact = known.fact(field)
     if isinstance(fact, Unknown) and fact.disputed:

@@ -1,4 +1,4 @@
-"""An answer -> the plain values that `answer` holds in JSON (`report/schema.json`)."""
+"""Converts an answer to the `answer` object of the JSON output (`report/schema.json`)."""
 
 from __future__ import annotations
 

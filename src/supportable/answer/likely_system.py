@@ -1,6 +1,7 @@
-"""An operating system that nobody named, and the build of the cluster software -> the system that it was built for.
+"""Guesses an unstated operating system from the build of the cluster software.
 
-That is no fact: a rebuild of the distribution has the same builds. The answer asks whether it is so, and says what then holds.
+The guess is not a fact, because rebuilds of a distribution ship the same builds. The answer asks for confirmation and shows what would
+follow.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ RELEASE, MINOR = "nodes.os.release", "nodes.os.minor_release"
 
 
 def likely_system(deployment: Deployment) -> tuple[str, Deployment] | None:
-    """Return the name of the system that the table `signs` has for the cluster's version, and the deployment on that system."""
+    """Return the system that the `signs` table gives for the cluster's version, and the deployment on that system."""
     version = deployment.values.get("cluster.version")
     shown = dict(fact for sign in (signs_named("build", version) if isinstance(version, str) else ()) for fact in sign.shows)
     # A system that was found and not recognised, or that is disputed, is not guessed.

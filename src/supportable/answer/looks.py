@@ -1,6 +1,6 @@
-"""Clauses over one deployment -> what they rest on, each condition worked out once; with a `Memory`, once for many deployments.
+"""Evaluates clauses over one deployment with caching; a `Memory` shares results between deployments.
 
-What one would get wrong: a result is kept under the facts of the fields that are named for it, so the work may read no others.
+A result is cached under the facts of the fields that its clause reads, so a cached function must not read any other field.
 """
 
 from __future__ import annotations
@@ -24,19 +24,19 @@ from supportable.policy.sayings import places_of
 from supportable.verdict.explain import Explainer
 
 KEPT_MAX = 30_000
-"""So many results fill a memory: some ten megabytes."""
+"""The number of results at which a memory is full: about ten megabytes."""
 
 Result = TypeVar("Result")
 _NEW = object()
 _COUNT = "nodes.(count)"
-"""Stands among fields for the number of nodes, which few clauses read."""
+"""A pseudo-field for the number of nodes, which few clauses read."""
 _CODES = range(UNKNOWN_BUT_HARMLESS + 1)
 
 
 class Memory:
-    """What was worked out for other deployments by the same packs. Clusters of a fleet differ, but seldom in the few facts of one clause.
+    """A cache shared by deployments that use the same packs. Clusters in a fleet rarely differ in the few facts one clause reads.
 
-    Clauses are told apart by identity, so it may not outlive its packs.
+    Clauses are keyed by identity, so a memory must not outlive its packs.
     """
 
     def __init__(self) -> None:
@@ -58,7 +58,7 @@ class Memory:
         return found
 
     def recalled(self, key: Hashable, work: Callable[[], Result]) -> Result:
-        """Return what is kept under a key, after doing the work if nothing is."""
+        """Return the cached result for a key, computing it if necessary."""
         found: Result = self.results.get(key, _NEW)
         if found is _NEW:
             found = self.results[key] = work()
@@ -66,12 +66,12 @@ class Memory:
 
     @property
     def full(self) -> bool:
-        """Whether the next answer should begin a new one."""
+        """Whether the next answer should start a new memory."""
         return len(self.results) > KEPT_MAX
 
 
 class _Worded(NamedTuple):
-    """What the words of a finding depend on: fields of the whole and of other listings, fields of nodes, and whether their number does."""
+    """The inputs of a finding's text: fields outside the nodes, node fields, and whether the node count is used."""
 
     whole: tuple[str, ...]
     of_nodes: tuple[str, ...]
@@ -97,7 +97,7 @@ def _read_by(judged: Judged) -> tuple[str, ...]:
 
 
 class _Numbers(dict[str, int]):
-    """For each field or listing a number, which is the same in all deployments that have the same facts about it."""
+    """Maps each field or listing to a number that is equal in all deployments with the same facts about it."""
 
     def __init__(self, deployment: Deployment, given: dict[Hashable, int]) -> None:
         self._deployment, self._given = deployment, given
@@ -123,7 +123,7 @@ def _plain(fact: Fact | None) -> Hashable:
 
 
 class Looks:
-    """Evaluates clauses of any pack over one deployment, as the reference does."""
+    """Evaluates clauses of any pack over one deployment, with the same results as the reference evaluator."""
 
     def __init__(self, deployment: Deployment, memory: Memory | None = None) -> None:
         self.deployment = deployment
@@ -133,7 +133,7 @@ class Looks:
         self._by_node: dict[str, list[int]] = {}
 
     def at(self, one: Judged) -> tuple[Evaluation, Evaluation]:
-        """Return the evaluation of what a clause applies to and of what it requires; TRUE where it does not apply."""
+        """Return the evaluations of a clause's `applies` and `requires`; the second is TRUE if the clause does not apply."""
         explainer = self._explainers.get(one.pack.id)
         if explainer is None:
             explainer = self._explainers[one.pack.id] = Explainer(self.deployment, one.pack.matrices)
@@ -143,7 +143,7 @@ class Looks:
         return applies, explainer.evaluate(one.clause.requires)
 
     def of(self, one: Judged, work: Callable[[Judged, Looks], Result]) -> Result:
-        """Return what a function makes of a clause and of the facts that the clause reads."""
+        """Return `work` for a clause, cached by the facts that the clause reads."""
         if self._memory is None:
             return work(one, self)
         key = (work, id(one.clause), self._numbers_for(one, self._memory))
@@ -153,9 +153,9 @@ class Looks:
         return found
 
     def worded(self, one: Judged, task: Hashable, *, work: Callable[[], Result]) -> Result:
-        """Return words about a clause, by the facts that it reads and that its sentences name.
+        """Return text about a clause, cached by the facts that it reads and that its sentences mention.
 
-        Where nodes have no names, one that is like an earlier one in these facts changes no word.
+        Unnamed nodes that agree in these facts count as one, because they produce the same text.
         """
         memory = self._memory
         if memory is None:
@@ -183,7 +183,7 @@ class Looks:
         return self._by_node[field]
 
     def recalled(self, task: Hashable, judged: Iterable[Judged], *, work: Callable[[], Result]) -> Result:
-        """Return the result of a task; the work is done unless it was for a deployment with the same facts in these clauses."""
+        """Return the result of a task, cached by the facts that these clauses read."""
         memory = self._memory
         if memory is None:
             return work()

@@ -1,6 +1,6 @@
-"""The answer for a machine that is not known to be in a cluster -> the same answer, with the life cycle of its releases.
+"""Adds life-cycle dates to the answer for a machine that is not known to be in a cluster.
 
-The status does not change: a release in support says nothing about a cluster, so the sentence always names what is not known.
+The status does not change: a supported release says nothing about a cluster, so the text always states what is unknown.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ SERVICE, SYSTEM, RELEASE = "cluster.service", "nodes.os.release", "workload.rele
 
 
 class _Supported(NamedTuple):
-    """The last day of support for a release, and the fields that nobody gave and that it depends on."""
+    """The last date of support for a release, and the assumed fields that the date depends on."""
 
     day: str
     name: str
@@ -60,7 +60,7 @@ def with_life_cycle(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
 
 
 def is_machine(known: Deployment) -> bool:
-    """Return whether nothing speaks of a cluster. Whoever asks a question in words may mean one without naming a fact of it."""
+    """Return whether nothing indicates a cluster. A typed question never counts, because it may mean a cluster without saying so."""
     service = known.fact(SERVICE)
     # That an old system lacks a feature of clusters follows from its release alone.
     said = {field: value for field, value in known.values.items() if value is not False or all(rule.field != field for rule in rules())}
@@ -73,7 +73,7 @@ def is_machine(known: Deployment) -> bool:
 
 
 def _in_support(ground: Ground) -> Iterator[_Supported]:
-    """Yield the system and the application with their last days; nothing unless each that is named has one."""
+    """Yield the system and the application with their end dates; nothing unless every stated release has one."""
     known = ground.known
     # Rules on the life cycle of a system wait for the application, which may have rules of its own.
     known = known if PRODUCT in known.values else with_fact(known, PRODUCT, ANY_APPLICATION, source=SUPPOSED)
@@ -103,7 +103,7 @@ def _until(release: _Supported) -> str:
 
 
 def _unknown(known: Deployment) -> Iterator[str]:
-    """Yield what else has a life cycle, and was not read."""
+    """Yield the unknown parts of the machine that have a life cycle of their own."""
     if not is_known(SYSTEM, known):
         yield "its operating system"
     product = known.fact(PRODUCT)

@@ -1,7 +1,7 @@
-"""A judgement -> the answer: one status for the whole deployment, what is wrong, what matters, what was taken for ordinary.
+"""Builds the answer from a judgement: one status for the whole deployment, with problems, questions and assumptions.
 
-In: strict verdicts with the packs behind them. Out: `Answer`. The first rule that fits decides: what fails by known facts; what has to be
-known first; what was perhaps bought; what no document covers; what waits for a fact. An issuer that is not involved changes nothing.
+The first of these that applies determines the status: a failure by known facts; an unidentified system; an offer that may have been bought;
+a point that no document covers; a missing fact. A vendor that is not involved never changes the answer.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ def answer_of(judgement: Judgement, memory: Memory | None = None) -> Answer:
 
 
 def _with_likely_system(answer: Answer, judgement: Judgement) -> Answer:
-    """Ask whether the operating system is the one that the evidence suggests, and say what holds if it is."""
+    """Ask whether the operating system is the one that the evidence suggests, and add what follows if it is."""
     # Imported here because most deployments name their system, and the command must start fast.
     from supportable.answer.likely_system import likely_system
 
@@ -90,7 +90,7 @@ def _with_likely_system(answer: Answer, judgement: Judgement) -> Answer:
 
 
 def brief_answer(deployment: Deployment, packs: Sequence[Compiled], *, as_of: str, memory: Memory) -> Answer:
-    """Return the same answer for one of many deployments, without what is fine and the notes on documents."""
+    """Return the answer for one of many deployments, without passed checks and notes on documents."""
     ground = ground_among_many(deployment, packs, memory)
     return _headed(_answer(ground, deployment, brief=True), ground, as_of)._replace(fine=())
 
@@ -104,7 +104,7 @@ def _headed(answer: Answer, ground: Ground, as_of: str) -> Answer:
 
 
 def _typed(deployment: Deployment) -> dict[str, Any]:
-    """Return what people typed that says something else than its words, and what nobody understood."""
+    """Return how typed values were interpreted, where that is not obvious, and which were not recognised."""
     if not deployment.words:
         return {}
     # Imported here because a file of identifiers needs no names, and the command must start fast.
@@ -164,14 +164,14 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
 
 
 def _has_unread_words(deployment: Deployment) -> bool:
-    """Return whether somebody said something that gave no fact. It may be the point, so the answer is no yes."""
+    """Return whether part of a question gave no fact. That part may be the point, so the answer cannot be "supported"."""
     return any(not words.fields and words.source.file == ASKED for words in deployment.words)
 
 
 def _worst_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:
-    """Return the problems of each status: first an end of support, which no other fix helps against.
+    """Sort problems within each status: end of support first, because no other fix helps against it.
 
-    Then come those with a sentence of their own, and among them those that most vendors name.
+    Problems with their own `failed` sentence follow, ordered by how many vendors report them.
     """
     own_words = dict(worded(failure, looks) for failure in failed)
     ended = {failure.judged.clause.id for failure in failed if is_life_cycle(failure.judged.pack)}
@@ -182,7 +182,7 @@ def _worst_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:
 
 
 def _once(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """Return the problems without those that say of one issuer what another says."""
+    """Remove problems that repeat the text of an earlier problem of the same vendor."""
     found: dict[tuple[str, str], Problem] = {}
     for one in problems:
         found.setdefault((one.issuer, one.text), one)
@@ -203,7 +203,7 @@ def _bought(failure: Failure) -> Fine:
 
 
 def _waived(ground: Ground, strict: Iterable[Judged]) -> Iterator[Fine]:
-    """Yield what fails and was excepted, by whom and until when, and what is left where that is less than full support."""
+    """Yield each waived failure with its vendor and expiry, and the remaining level if that is less than full support."""
     for one in strict if ground.waived else ():
         waiver = ground.waived.get(one.clause.id)
         if waiver is not None and one.code == FALSE:

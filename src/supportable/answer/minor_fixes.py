@@ -1,6 +1,6 @@
-"""A yes for nodes on a minor release whose fixes have ended -> the same yes, which says so.
+"""Adds a caveat to a "supported" answer if a node's minor release no longer receives fixes.
 
-What one would get wrong: the major release is in support, and no document takes that away from who stays behind; so it is no finding.
+This is not a finding: the major release is still supported, and no document withdraws support for staying on an older minor release.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ RELEASE, MINOR, BOUGHT, EDITION = "nodes.os.release", "nodes.os.minor_release", 
 
 
 def roadmap_of(ground: Ground, minors: MinorReleases) -> Pack | None:
-    """Return the pack with the days of minor releases, if it is open."""
+    """Return the pack with the dates of minor releases, if it is loaded."""
     return next((one.pack for one in ground.packs if any(first.id == minors.document for first in one.pack.documents[:1])), None)
 
 
@@ -28,20 +28,20 @@ def minor_of(node: Values, minors: MinorReleases) -> str:
 
 
 def last_days(pack: Pack, number: str, minors: MinorReleases) -> dict[str, str]:
-    """Return the last day of fixes for a minor release, by itself and with each offer that is sold for it."""
+    """Return the last date of fixes for a minor release, without an offer and with each offer sold for it."""
     days = {one.id.partition(".")[2]: row.dates.until or "" for one in pack.matrices for row in one.rows if row.id == number}
     return {name: day for name, day in days.items() if name in (minors.table, *minors.offers)}
 
 
 def with_minor_release(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
-    """Return the answer with the end of fixes beside it, where a node has passed it."""
+    """Add a caveat if a node is past the end of fixes for its minor release."""
     nodes = [one.values for one in ground.known.listing("nodes").items if MINOR in one.values]
     said = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, ground, as_of=as_of))), None)
     return answer._replace(caveats=(*answer.caveats, said)) if said else answer
 
 
 def fixes_ended(node: Values, ground: Ground, *, as_of: str) -> str:
-    """Return when the minor release of a node got its last fixes; nothing while it gets them."""
+    """Describe when fixes for a node's minor release ended; empty if they continue."""
     minors = minor_releases(family_of(node.get(RELEASE)))
     if minors is None or (pack := roadmap_of(ground, minors)) is None:
         return ""

@@ -1,6 +1,6 @@
-"""Nodes without a known release -> the names of their systems, where these are none that a policy speaks of.
+"""Recognises operating systems that no policy covers.
 
-What one would get wrong: a rebuild of RHEL is not RHEL; and a name that is merely not understood may be a slip, so it is asked for again.
+A rebuild of RHEL does not count as RHEL. A name that is merely unrecognised may be a typo, so it is asked for again instead.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ def other_systems(deployment: Deployment) -> list[str]:
 
 
 def what_runs(known: Deployment, stated: Deployment) -> str:
-    """Return the application, the cluster software and the `stated` nodes in a sentence; nothing where neither product is known."""
+    """Describe the application, the cluster software and the `stated` nodes; empty if neither product is known."""
 
     def named(*fields: str) -> str:
         values = ((field, known.values.get(field)) for field in fields)

@@ -1,4 +1,4 @@
-"""What an answer is made of: plain values, with the names that `answer` has in JSON."""
+"""The data classes of an answer. Their field names are the keys of `answer` in JSON."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def end_of_support(release: str) -> str:
 
 
 class Where(NamedTuple):
-    """Where a fact was read; `words` where it was said in a question."""
+    """Where a fact was read; `words` is set if it came from a question."""
 
     file: str | None
     line: int | None = None
@@ -27,7 +27,7 @@ class Where(NamedTuple):
 
 
 class Problem(NamedTuple):
-    """What is the matter, how to mend it, and the vendor's own words. `unless` names what would change it, had it been bought."""
+    """A failed rule with its fix and the vendor's quotation. `unless` names a purchase that would lift it."""
 
     issuer: str
     clause: str
@@ -43,12 +43,12 @@ class Problem(NamedTuple):
 
     @property
     def rule(self) -> str:
-        """The clause as search knows it: one about a topic by the clause that it is part of."""
+        """The id under which search finds the clause; for a topic rule, that of its parent clause."""
         return self.part_of or self.clause
 
 
 class Fine(NamedTuple):
-    """What is in order, in a sentence; `by_waiver` where it fails and was excepted."""
+    """A passed check; `by_waiver` is true if it failed and was waived."""
 
     issuer: str
     clause: str
@@ -57,7 +57,7 @@ class Fine(NamedTuple):
 
 
 class Passage(NamedTuple):
-    """A clause and its document: something to read, no judgement."""
+    """A clause and its source, shown for reference only."""
 
     issuer: str
     clause: str
@@ -67,11 +67,11 @@ class Passage(NamedTuple):
 
 
 class Rule(NamedTuple):
-    """A rule that search found. It is something to read; its `stance` labels its own sentence and judges no system.
+    """A rule found by search. Its `stance` labels the rule's own sentence and says nothing about any system.
 
-    `applies` compares `applies_to` with the products that were named: `None` where they do not tell. `notes` say why it may not
-    count (another product, a newer source). `rows` are those of its tables that have the releases named. A duty has `party`,
-    `modality` and `conditions`.
+    `applies` compares `applies_to` with the products named, and is `None` if they are not enough to tell. `notes` give reasons why it may
+    not apply (another product, a newer source). `rows` are the table rows for the releases named. A duty also has `party`, `modality` and
+    `conditions`.
     """
 
     issuer: str
@@ -92,7 +92,7 @@ class Rule(NamedTuple):
 
 
 class Precedence(NamedTuple):
-    """Two clauses of different pages that answer otherwise, the rule by which one counts, and all that in words."""
+    """Two conflicting clauses from different documents, the precedence rule that chose between them, and a description."""
 
     issuer: str
     prevailing: str
@@ -113,7 +113,7 @@ class ComponentNote(NamedTuple):
 
 
 class Understood(NamedTuple):
-    """Words that somebody wrote, and what they were taken for. With `implied`, nobody wrote `words`: they are the reason for the facts."""
+    """Typed words and their interpretation. With `implied`, `words` is the reason for an inferred fact instead."""
 
     words: str
     text: str
@@ -122,7 +122,7 @@ class Understood(NamedTuple):
 
 
 class Asked(NamedTuple):
-    """A question that matters, the fields that answer it, and how to find out."""
+    """A question that could change the status, the fields that answer it, and how to find out."""
 
     text: str
     fields: tuple[str, ...]
@@ -130,7 +130,7 @@ class Asked(NamedTuple):
 
 
 class Assumed(NamedTuple):
-    """What was taken for ordinary. `value` is `None` for "whatever the documents ask for"."""
+    """An assumption. `value` is `None` for "whatever the documents require"."""
 
     text: str
     fields: tuple[str, ...]
@@ -141,7 +141,7 @@ class Assumed(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """One status for the whole deployment, with what leads to it."""
+    """One status for the whole deployment, with the reasons for it."""
 
     status: str
     headline: str
@@ -156,18 +156,18 @@ class Answer(NamedTuple):
     until: str | None = None
     ends: str | None = None
     read_on: str = ""
-    """The newest day on which one of its documents was read."""
+    """The latest retrieval date of its documents."""
     passages: tuple[Rule, ...] = ()
     """The rules closest to a question in words, best first."""
     silent: tuple[Passage, ...] = ()
-    """Clauses on what is not covered whose documents say nothing of this deployment."""
+    """Clauses about an uncovered point whose documents do not address this deployment."""
     looked_for: tuple[str, ...] = ()
     """Documents that would answer what is not covered, and could not be found or read."""
     contradictions: tuple[Precedence, ...] = ()
     bought: tuple[str, ...] = ()
-    """What was bought to lift an end of support, with what it gives where a document says so."""
+    """The purchased offers that extend support."""
     caveats: tuple[str, ...] = ()
-    """What a yes says beside it, and no fact about the deployment can change."""
+    """Qualifications of a "supported" answer that no further fact can remove."""
     kind: str = VERDICT
     more_rules: tuple[Rule, ...] = ()
     """The other rules of the procedure or of the document that was asked about, in the document's order."""
@@ -180,11 +180,11 @@ class Answer(NamedTuple):
     advice: tuple[Passage, ...] = ()
     """Recommendations that the deployment is known not to follow."""
     found: str = ""
-    """What runs there, where no rule names it because no policy covers its operating system."""
+    """The products found, if no policy covers the operating system."""
     life_cycle: str = ""
-    """Until when its releases are in support, for a machine that is not known to be in a cluster. The headline opens with it."""
+    """The end-of-support dates of a machine that is not known to be in a cluster. The headline starts with this text."""
     unsigned: tuple[str, ...] = ()
-    """The packs behind it that came by an unsigned update."""
+    """The packs behind it that were installed by an unsigned update."""
     more_conditions: tuple[str, ...] = ()
     """The `conditions` that the headline does not name."""
     notes: tuple[str, ...] = ()
@@ -204,14 +204,14 @@ class Answer(NamedTuple):
 
     @property
     def conditions(self) -> tuple[str, ...]:
-        """What "supported, if ..." depends on: assumptions that are often wrong. Empty for a plain yes and for any other status."""
+        """The conditions of "supported, if ...": assumptions that are often wrong. Empty for any other answer."""
         if self.status != SUPPORTED:
             return ()
         return tuple(dict.fromkeys(entry.if_so for entry in self.assumed if entry.ask and entry.if_so))
 
     @property
     def matters(self) -> tuple[tuple[Problem, ...], ...]:
-        """What is wrong, each once: the findings that say the same stand together."""
+        """The distinct problems; findings with the same text are grouped."""
         found: dict[tuple[str, str, str | None], list[Problem]] = {}
         for one in self.findings:
             found.setdefault((one.status, one.text, one.unless), []).append(one)

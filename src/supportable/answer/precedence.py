@@ -1,6 +1,6 @@
-"""Clauses that yield to others -> where the page that does not count would have answered otherwise, and the rule that chose.
+"""Reports where an overridden document would have given a different answer, and why the other one takes precedence.
 
-What one would get wrong: an older revision of the same page is no second opinion; and a statement contradicts only what the answer cites.
+An older revision of the same document is not a conflict. A statement conflicts only with clauses that the answer cites.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ _RULES = {"later-document": "the later one", "narrower-subject": "the more speci
 
 
 def with_precedence(answer: Answer, ground: Ground, *, settled: Settled) -> Answer:
-    """Return the answer with the contradictions between two pages on which it hangs."""
+    """Add the conflicts between documents that affect the answer."""
     found = {one.text: one for one in _contradictions(answer, ground, settled=settled)}
     return answer._replace(contradictions=tuple(found.values()))
 

@@ -1,4 +1,4 @@
-"""The facts that must be known before anybody can be asked whether a deployment is supported."""
+"""The facts that must be known before any vendor's rules can be selected."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from supportable.facts.tuples import NamedTuple
 
 
 class Identity(NamedTuple):
-    """A fact without which nobody knows whom to ask."""
+    """A fact that identifies the system, and the question that asks for it."""
 
     field: str
     question: str

@@ -1,4 +1,4 @@
-"""The questions of an answer, the one first that is most likely to change it."""
+"""Orders the questions of an answer by how likely they are to change it."""
 
 from __future__ import annotations
 
@@ -31,8 +31,11 @@ def ranked_questions(
     waiting: Sequence[tuple[Judged, tuple[Read, ...]]],
     assumed: Sequence[Assumed],
 ) -> tuple[Asked, ...]:
-    """Return questions in this order: what was bought, what other facts put in doubt, what a required question lacks, what most clauses
-    wait for, and assumptions that are often wrong."""
+    """Return the top questions.
+
+    The order is: purchases, defaults that other facts put in doubt, facts that a required question needs, facts that most clauses need, and
+    assumptions that are often wrong.
+    """
     known, doubts = ground.known, doubted(ground.known)
     offers = [purchase_fields(failure.offer) for failure in unless_bought if failure.offer is not None]
     # Where it is known that nothing was bought, the edition may still include it.

@@ -16,9 +16,9 @@ from supportable.policy.evaluate import evaluate
 
 
 def not_followed(judged: Iterable[Judged], known: Deployment) -> list[Judged]:
-    """Return the recommendations that known facts break; assumptions may decide that they apply.
+    """Return the recommendations that known facts violate; assumptions may decide whether they apply.
 
-    A phase of a life cycle is no advice: the answer names the end of support.
+    Life-cycle phases are excluded, because the answer already gives the end of support.
     """
     failing = (outcome for outcome in judged if outcome.code == FALSE and outcome.clause.kind == "recommendation")
     return [outcome for outcome in failing if not _asks_dates(outcome) and _is_broken(outcome, known)]

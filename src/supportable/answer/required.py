@@ -1,7 +1,6 @@
-"""Facts that are as the documents require -> values for them that satisfy every clause together, or the fields for which there are none.
+"""Finds values for fields that are assumed to be "as required", such that all clauses pass together.
 
-In: a deployment in which such facts are `REQUIRED`, and the clauses that wait for nothing else. Out: the values. Clauses that share no such
-field are worked out apart, so that the search stays small; it has a bound, and a field whose search came to it is asked for.
+Clauses that share no such field are solved separately, to keep the search small. If a search reaches its limit, its fields are asked for.
 """
 
 from __future__ import annotations
@@ -22,13 +21,13 @@ from supportable.policy.compile import FALSE, UNKNOWN
 from supportable.verdict.deciding import candidate_values
 
 TRIES_MAX = 300
-"""So many deployments are tried for one group of clauses."""
+"""The maximum number of deployments tried for one group of clauses."""
 
 Values = dict[str, Value | _Absent]
 
 
 class Waiting(NamedTuple):
-    """A clause that waits for facts that are as required, and their fields."""
+    """A clause that depends only on "as required" fields, and those fields."""
 
     judged: Judged
     fields: frozenset[str]
@@ -108,13 +107,13 @@ def _unmet(group: Sequence[Waiting], codes: Iterator[int], *, last: Looks | None
 
 
 def _waits_for_others(one: Waiting, looks: Looks) -> bool:
-    """Whether a clause that is still unknown waits for a fact that nobody can suppose; then it is as met as it can be."""
+    """Return whether an undecided clause needs a fact that has no default; these values can then do no more for it."""
     applies, requires = looks.at(one.judged)
     return any(read.field not in one.fields for read in (*applies.missing, *requires.missing))
 
 
 def _candidates(name: str, group: Sequence[Waiting]) -> Iterator[Value | _Absent]:
-    """Yield the values of a field that these clauses tell apart, those that they name first, the highest before all."""
+    """Yield the values of a field that these clauses distinguish: those they name first, in descending order."""
     atoms = [
         condition
         for one in group

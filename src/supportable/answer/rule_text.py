@@ -1,4 +1,4 @@
-"""Rules that search found -> text: a numbered list with stance, scope and source, or the steps of a support procedure."""
+"""Renders search results as text: a numbered list with stance, scope and source, or the steps of a support procedure."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def painter(colour: bool) -> Paint:
 
 
 def scope_of(rule: Rule) -> str:
-    """Return whom a rule is for, and why it may not count; empty where there is nothing to say."""
+    """Describe the products a rule is for and why it may not apply; empty if there is nothing to add."""
     parts = [*([f"For {rule.applies_to}"] if rule.applies_to else []), *(note[0].upper() + note[1:] for note in rule.notes)]
     return " ".join(f"{part}." for part in parts)
 

@@ -1,4 +1,4 @@
-"""Findings, facts and days -> the sentences of an answer, by the names that people use."""
+"""Formats facts, dates and findings for the sentences of an answer, using product names instead of identifiers."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from supportable.policy.required_questions import not_covered_text
 from supportable.policy.sayings import filled
 
 NAMES_MAX = 4
-"""So many nodes are named; of more their number is given."""
+"""Longer lists of nodes are shortened to a count."""
 
 MONTHS = ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"]
 
@@ -24,7 +24,7 @@ _ORDER = {"at_least": "{} or later", "at_most": "{} or earlier", "above": "after
 
 
 def cell_in_words(cell: Is | Order | Present) -> str:
-    """Return what a cell of a table asks for.
+    """Describe what a table cell requires.
 
     >>> cell_in_words(Order("nodes.os.release", "at_least", "rhel-9")), cell_in_words(Is("nodes.virtual", (False,)))
     ('RHEL 9 or later', 'no')
@@ -39,7 +39,7 @@ def cell_in_words(cell: Is | Order | Present) -> str:
 
 
 def day_in_words(day: str) -> str:
-    """Return a day, or a month or year, as people write it.
+    """Format an ISO date, month or year in words.
 
     >>> day_in_words("2032-05-31"), day_in_words("2007-11"), day_in_words("2009")
     ('31 May 2032', 'November 2007', '2009')
@@ -49,7 +49,7 @@ def day_in_words(day: str) -> str:
 
 
 def days_in_words(as_of: str, known: str) -> str:
-    """Return the day judged for; what was published later is named only where it makes a difference.
+    """Format the date of the check, with the publication cut-off if that differs.
 
     >>> days_in_words("2026-12-18", "2026-12-18"), days_in_words("2009-06-30", "2026-12-18")
     ('18 December 2026', '30 June 2009, based on documents published up to 18 December 2026')
@@ -76,7 +76,7 @@ def nodes_named(names: Iterable[str]) -> str | None:
 
 
 class Places:
-    """Fills the places of a sentence about one clause and one deployment: what the outcome rests on first, then any known fact."""
+    """Fills the placeholders in a clause's sentence, preferring the facts behind its outcome to other known facts."""
 
     def __init__(
         self, issuer: str, deployment: Deployment, reads: Iterable[Read] = (), end: str | None = None, ended_by: Collection[str] = ()
@@ -88,11 +88,11 @@ class Places:
         self.ended_by = ended_by
 
     def fill(self, text: str) -> str | None:
-        """Return the sentence, `None` where a place has no value."""
+        """Return the completed sentence, or `None` if a placeholder has no value."""
         return filled(text, self.value)
 
     def value(self, place: str) -> str | None:
-        """Return what stands in a place."""
+        """Return the text for a placeholder."""
         if place == "issuer":
             return issuer_name(self.issuer)
         if place == "end":
@@ -125,7 +125,7 @@ def names_of(field: str, values: Iterable[Value | _Absent]) -> list[str]:
 
 
 def reads_that_fail(applies: Evaluation, requires: Evaluation) -> tuple[Read, ...]:
-    """Return the facts that a failed requirement rests on; where it requires what no fact can change, those by which it applies."""
+    """Return the facts behind a failed requirement; for an unconditional prohibition, the facts that make it apply."""
     return requires.reads or applies.reads
 
 

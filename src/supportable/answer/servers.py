@@ -1,4 +1,4 @@
-"""The nodes of a deployment -> one row a server, with the facts in which they differ; nothing where they are alike."""
+"""Builds a table of the facts in which a deployment's nodes differ."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""Known facts without a failure -> what is open, what was taken for ordinary, and which questions no document answers.
+"""Applies defaults to a deployment as far as they are consistent with all clauses.
 
-In: what an answer is made from. Out: `Settled`. An ordinary value that would break a clause is withdrawn and its fact asked for: supposing
-something never makes an answer worse.
+A default that would make a clause fail is withdrawn and its fact is asked for, so an assumption never makes an answer worse.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ ROUNDS_MAX = 25
 
 
 class Settled(NamedTuple):
-    """The deployment with what is ordinary, how its clauses come out, and which facts have no ordinary value that all clauses accept."""
+    """The deployment with its defaults, the outcomes of its clauses, and the fields (`asked`) that have no acceptable default."""
 
     supposed: Supposed
     deployment: Deployment
@@ -34,16 +33,17 @@ class Settled(NamedTuple):
     asked: frozenset[str]
 
     def open(self, ground: Ground) -> Iterator[tuple[Judged, tuple[Read, ...]]]:
-        """Yield the requirements that wait for facts, with these; without any where the document itself is silent."""
+        """Yield each undecided requirement with its missing facts, which are empty if the document itself is silent."""
         for one in self.judged:
             if one.code == UNKNOWN and ground.counts(one):
                 yield one, self.looks.of(one, _missing)
 
 
 def settle(ground: Ground, *, mending: bool = False, strict: Sequence[Judged] = ()) -> Settled:
-    """Suppose what is ordinary, as far as no clause breaks by it. `strict` is how the clauses come out by known facts, if that is at hand.
+    """Apply the defaults that break no clause. `strict` are the outcomes by known facts, if already computed.
 
-    With `mending`, for a plan: what only makes a clause apply stays supposed, for the known facts that break it are to be mended.
+    With `mending`, used for plans, defaults that only make a clause apply are kept, because the plan will fix the known facts that break
+    it.
     """
     strict = strict or ground.run(ground.known)
     failing = {one.clause.id for one in strict if one.code == FALSE}
@@ -66,7 +66,7 @@ def settle(ground: Ground, *, mending: bool = False, strict: Sequence[Judged] = 
 
 
 def _broken(ground: Ground, judged: Iterable[Judged], failing: set[str], looks: Looks, mending: bool) -> set[str]:
-    """Return the supposed fields by which a requirement fails that known facts leave open."""
+    """Return the assumed fields that make an otherwise undecided requirement fail."""
     found: set[str] = set()
     for one in judged:
         if one.code == FALSE and ground.counts(one) and one.clause.id not in failing:
@@ -76,7 +76,7 @@ def _broken(ground: Ground, judged: Iterable[Judged], failing: set[str], looks: 
 
 
 def _waiting(ground: Ground, judged: Iterable[Judged], looks: Looks) -> Iterator[Waiting]:
-    """Yield the requirements that wait for nothing but facts that are as required."""
+    """Yield the requirements that depend only on "as required" fields."""
     for one in judged:
         if one.code != UNKNOWN or not ground.counts(one):
             continue
@@ -92,5 +92,5 @@ def _missing(one: Judged, looks: Looks) -> tuple[Read, ...]:
 
 
 def supposed_in(reads: Iterable[Read]) -> set[str]:
-    """Return the fields among these that nobody gave."""
+    """Return the assumed fields among these reads."""
     return {read.field for read in reads if is_supposed(read.fact) and (read.field in FIELDS or read.field in LISTINGS)}

@@ -1,6 +1,6 @@
-"""Questions that no document answers -> the documents that were read and are silent, and those that were looked for and not found.
+"""For uncovered points, lists the documents that do not address them and those that could not be found.
 
-What one would get wrong: a document that is missing for this deployment may be about something else than what is open.
+A missing document is listed only if it is about the uncovered point; being about this deployment is not enough.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.looked_for import LookedFor
 
 _SYSTEM = "nodes.os.release"
-"""Most documents are about one system, so it does not tell their subject."""
+"""Most documents are for one operating system, so this field does not indicate their subject."""
 
 
 def with_silence(

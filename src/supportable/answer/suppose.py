@@ -1,8 +1,7 @@
-"""A deployment -> the same deployment with what is ordinary in place of what nobody said.
+"""Fills unstated facts with defaults, marked by their source.
 
-In: known facts, and the fields that may not be supposed. Out: `Supposed`: a deployment whose supposed facts are marked by their source, and
-which entry of the table each rests on. What one would get wrong: sources that disagree leave a fact open, and nothing stands in for it; a
-list of nodes that may lack some is taken for whole, and a single machine for one of two alike.
+A fact on which sources disagree gets no default. A possibly incomplete node list is assumed complete, and a single machine is assumed to be
+one of two identical nodes.
 """
 
 from __future__ import annotations
@@ -20,13 +19,13 @@ from supportable.policy.defaults import AsRequired, Default, Usual, defaults, fe
 from supportable.policy.versions import has_build, is_shown_current
 
 SUPPOSED = Source("(ordinary)")
-"""The source of a fact that nobody gave."""
+"""The source of an assumed fact."""
 
 REQUIRED = Unknown("whatever the documents require")
-"""A fact of which the product's setup sees to it that it is right."""
+"""A fact assumed to have an acceptable value, because the product's setup enforces it."""
 
 UNNAMED = "a node"
-"""The name of a node that stands for those that nobody named."""
+"""The name of a placeholder for unlisted nodes."""
 
 
 def _fact(usual: Usual) -> Fact:
@@ -48,12 +47,12 @@ def _defaults_about(listing: str | None) -> list[tuple[Default, dict[str, Fact]]
 
 @per_catalogue
 def _doubts() -> list[Default]:
-    """Return the entries with `ask_for`; last those with a question of their own, which is then the one that is asked."""
+    """Return the defaults with `ask_for`. Those with their own question come last, so that their question is used."""
     return sorted((entry for entry in defaults() if entry.ask_for), key=lambda entry: bool(entry.question))
 
 
 def doubted(known: Deployment) -> dict[str, Default]:
-    """Return the fields for which known facts speak against the usual value, each with the entry that says so."""
+    """Return the fields whose default is made unlikely by known facts, each with the entry that says so."""
     around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
     found: dict[str, Default] = {}
     for entry in _doubts():
@@ -69,7 +68,7 @@ def _empty_listings() -> list[tuple[Default, str]]:
 
 
 class Supposed(NamedTuple):
-    """`entries` has, for each field that was filled anywhere, the entry that filled it; `nodes` whether the list of nodes was completed."""
+    """A deployment with defaults. `entries` maps each filled field to its default; `nodes` is true if the node list was completed."""
 
     deployment: Deployment
     entries: Mapping[str, Default]
@@ -77,7 +76,7 @@ class Supposed(NamedTuple):
 
 
 def suppose(known: Deployment, withdrawn: Collection[str] = ()) -> Supposed:
-    """Return the deployment with ordinary values for what nobody gave, `withdrawn` fields and listings left as they are."""
+    """Return the deployment with defaults for unstated facts, except for the `withdrawn` fields and listings."""
     entries: dict[str, Default] = {}
     nodes, completed = _nodes(known.listing("nodes"), withdrawn, fewest=fewest_nodes(known.values))
     made: dict[tuple[tuple[str, object], ...], Item] = {}
@@ -102,7 +101,7 @@ def suppose(known: Deployment, withdrawn: Collection[str] = ()) -> Supposed:
 
 
 def _nodes(found: Listing, withdrawn: Collection[str], *, fewest: int) -> tuple[Listing, bool]:
-    """Return the list of nodes as whole, with more where fewer than `fewest` are known, and whether anything was added to it."""
+    """Return the node list marked complete and padded to `fewest`, and whether it was changed."""
     if found.complete or found.disputed or "nodes" in withdrawn:
         return found, False
     items = found.items or (Item(UNNAMED, {}, {}),)
@@ -126,7 +125,7 @@ def _fill(
     withdrawn: Collection[str],
     entries: dict[str, Default],
 ) -> None:
-    """Add the facts of the entries that fit what is `around` every node."""
+    """Add the defaults whose condition holds for the values `around` every node."""
     for entry, usual in table:
         for values in around:
             if not fits(entry.when, values):
@@ -161,5 +160,5 @@ def _with(node: Item, name: str, fact: Fact) -> Item:
 
 
 def is_supposed(fact: Fact) -> bool:
-    """Whether nobody gave this fact."""
+    """Return whether a fact was assumed."""
     return fact is REQUIRED or fact.sources == (SUPPOSED,)

@@ -1,4 +1,4 @@
-"""An answer -> one screen of text: the headline, what is wrong and its way out, what is fine, what was taken for ordinary, questions."""
+"""Renders an answer as one screen of text: headline, problems and fixes, passed checks, assumptions and questions."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from supportable.pages.words import filled, printable
 _COLOURS = {SUPPORTED: "32", LIMITED: "33", NOT_SUPPORTED: "31", OPEN: "36", NOT_COVERED: "36"}
 _CONDITIONAL = "33"
 _LABEL = 8
-"""Columns before a text: two blanks, a word such as FAIL, and blanks."""
+"""The indent of a text, which leaves room for a label such as FAIL."""
 FAILURES_MAX = 4
 ADVICE_MAX = 2
 FINE_MAX = 6
@@ -26,7 +26,7 @@ LINES_MAX = 4
 RELATED_MAX = 3
 ASSUMED_LINES = 3
 _ROOM = 80
-"""Columns that the words around what was taken for ordinary need."""
+"""Characters reserved for the words around the list of assumptions."""
 
 _AFTER_RULES = (
     "For a verdict on one rule, ask again with `--rule 1` (or 2, 3, ...).",
@@ -37,9 +37,9 @@ _AFTER_A_PROCEDURE = ('To track a case under this policy: `supportable case open
 
 
 def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool = False, *, full: bool = False) -> str:
-    """Return the answer as text; `colour` adds ANSI escapes to the headline and to what is wrong.
+    """Return the answer as text; `colour` adds ANSI escapes to the headline and labels.
 
-    A reply that is no verdict shows how the words were read only with `full`.
+    A reply that is not a verdict shows how the words were interpreted only with `full`.
     """
     paint = painter(colour)
     lines = [_title(name, day_in_words(as_of), width)]
@@ -64,7 +64,7 @@ def validity(answer: Answer) -> str:
 
 
 def read_on(answer: Answer, gaps: Iterable[str], width: int) -> str:
-    """Return the end of an answer that stands alone: the `gaps` in its evidence, how new its documents are, and where the rest is."""
+    """Return the footer: the `gaps` in the evidence, the date of the policy data, and how to get details."""
     said = [printable(sentence) for sentence in gaps]
     said += [f"Policy data as of {day_in_words(answer.read_on)}."] if answer.read_on else []
     if answer.unsigned:
@@ -80,7 +80,7 @@ def one_line(answer: Answer, name: str) -> str:
 
 
 def _title(name: str, day: str, width: int) -> str:
-    """Return the name with the day at the right, or beside it where there is no room."""
+    """Return the name with the date right-aligned, or after a comma if there is no room."""
     shown = printable(name)
     room = width - len(shown) - len(day)
     return f"{shown}{' ' * room}{day}" if room > 1 else f"{shown}, {day}"
@@ -107,7 +107,7 @@ def _problems(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 
 def _details(alike: Sequence[Problem], several: bool, width: int) -> Iterator[str]:
-    """Yield the way out, the words of each vendor that says so, and where the facts stand."""
+    """Yield the fix, each vendor's quotation, and where the facts were found."""
     first = alike[0]
     if first.unless is not None:
         yield from filled(f"Unless {first.unless}.", width, _LABEL, _LABEL)
@@ -158,7 +158,7 @@ def _next_steps(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
 
 
 def _passed_first(answer: Answer) -> bool:
-    """Whether the rule that was asked about is met, so that it stands before everything else."""
+    """Return whether the rule that was asked about passes; it is then shown first."""
     return bool(answer.fine) and answer.fine[0].clause == answer.asked_about
 
 
@@ -212,7 +212,7 @@ def _fine(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 
 def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
-    """Yield what was taken for ordinary; what is asked for by name stands in the questions."""
+    """Yield the assumptions, except those that appear as questions."""
     taken = _sayings([one for one in answer.assumed if not one.ask])
     shown: list[str] = []
     while taken and (not shown or len("; ".join((*shown, taken[0]))) < ASSUMED_LINES * width - _ROOM):
@@ -238,7 +238,7 @@ def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
 
 
 def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
-    """Yield what the words of a person were taken for, and those that nobody understood."""
+    """Yield how typed words were interpreted, and which were not recognised."""
     taken = [f"`{one.words}` is {one.text}" for one in answer.understood if not one.implied]
     implied = [f"{one.text} ({one.words})" for one in answer.understood if one.implied]
     for label, parts in (("Recognised", taken), ("Implied, not stated", implied)):

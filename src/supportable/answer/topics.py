@@ -1,4 +1,4 @@
-"""What the clauses say about the topics that a deployment uses. A stated topic that no clause allows or forbids is not covered."""
+"""Evaluates the topics that a deployment uses. A stated topic that no clause allows or forbids is not covered."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from supportable.policy.topics import topics_of
 
 
 class TopicResults(NamedTuple):
-    """What is allowed, on which conditions, the facts that an allowance waits for, and by topic the question that nothing answers."""
+    """The allowed topics, their conditions, the facts still needed, and the question for each uncovered topic."""
 
     fine: tuple[Fine, ...] = ()
     conditions: tuple[Assumed, ...] = ()
@@ -49,7 +49,7 @@ def topics_read(judged: Judged) -> list[str]:
 
 
 def fine_of(judged: Judged) -> Fine:
-    """Return a clause that holds as its own sentence, with the title of its document."""
+    """Return a passing clause as a passed check, with the title of its document."""
     clause, pack, _ = judged
     return Fine(pack.issuer, clause.id, f"{clause.says} ({pack.document(clause.citation.document).title})")
 
@@ -61,7 +61,7 @@ def conditions_of(allowed: Iterable[Judged]) -> tuple[Assumed, ...]:
 
 
 def condition(text: str, *, why: str, fields: tuple[str, ...] = ()) -> Assumed:
-    """Return an assumption that the headline names: "Supported, if ..."."""
+    """Return an assumption that is shown as a condition: "Supported, if ..."."""
     return Assumed(text=text, fields=fields, value=None, ask=True, why=why, if_so=text)
 
 

@@ -1,7 +1,7 @@
-"""Facts of a machine that nobody named, beside several named nodes -> the deployment in which they stand for every node.
+"""Applies facts that name no machine to all nodes.
 
-A `crm report` has one `sysinfo.txt` for its nodes, and a thread one `/etc/os-release`. The verdict cannot use them; the answer takes one
-machine for all and says so, unless anything shows that machines differ.
+A `crm report` has one `sysinfo.txt` for all its nodes, and a forum thread one `/etc/os-release`. The strict verdict cannot use such facts.
+The answer assumes they hold for every node, unless anything shows that the nodes differ.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from supportable.facts.deployment import Deployment, Item, fact_of, values_of
 
 
 def with_unnamed(deployment: Deployment) -> tuple[Deployment, Assumed | None]:
-    """Return the deployment with these facts, and what was assumed for it; itself and `None` where there are none, or they disagree."""
+    """Return the deployment with these facts and the assumption made; unchanged and `None` if there are none or they disagree."""
     loose, nodes = deployment.unattributed, deployment.listing("nodes")
     facts = {field: fact_of([one for one in loose if one.field == field]) for field in dict.fromkeys(one.field for one in loose)}
     values = values_of(facts)

@@ -1,7 +1,7 @@
-"""Updates and service packs that were never released, or not yet -> a question that no document answers, and the latest update of a day.
+"""Handles updates and service packs that do not exist, or did not exist on the date of the check.
 
-In: clauses judged by the known facts alone. Out: the questions. What one would get wrong: as a requirement this would leave the strict
-verdict open for everybody who names no update; so packs say it in statements, which apply to the numbers that do not exist.
+Packs express this as statements that apply to the non-existent numbers. A requirement would leave the strict verdict undecided for every
+deployment that states no update.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from supportable.policy.required_questions import UNRELEASED
 from supportable.policy.versions import unknown_releases
 
 UPDATES_MAX = 50
-"""Up to this number an update is looked for that is not out yet."""
+"""The highest number tried when looking for the first unreleased update."""
 
 _NUMBERS = (".service_pack", ".cumulative_update")
 _NOT_UPDATES = {"workload.edition": "an edition", "nodes.hypervisor_version": "a release", "workload.version": "a release"}
@@ -49,13 +49,13 @@ def _named(one: Judged) -> str:
 
 
 def is_early(judged: Iterable[Judged], field: str) -> bool:
-    """Return whether a table of days says of the release in this field that it was not out yet."""
+    """Return whether a dated table says that the release in this field had not been released yet."""
     found = (one for one in judged if one.code == TRUE and UNRELEASED in one.clause.answers and _by_day(one))
     return any(field in fields_read(one.clause, one.pack.matrices) for one in found)
 
 
 def taken_for_released(judged: Iterable[Judged], unnamed: Collection[str]) -> Iterator[Assumed]:
-    """Yield that updates are taken to exist, where such a statement waits for one of the supposed fields that nothing else names."""
+    """Yield the assumption that only released updates are installed, for assumed fields that no other assumption lists."""
     waiting = (one for one in judged if one.code == UNKNOWN and UNRELEASED in one.clause.answers)
     fields = {name for one in waiting for name in fields_read(one.clause, one.pack.matrices) if name.endswith(_NUMBERS) and name in unnamed}
     if fields:
@@ -63,13 +63,13 @@ def taken_for_released(judged: Iterable[Judged], unnamed: Collection[str]) -> It
 
 
 def only_announced(judged: Iterable[Judged]) -> tuple[str, ...]:
-    """Return what a yes says of an update that was named, and of which the documents know only that it is to come."""
+    """Return the caveat for a stated update that the documents only announce."""
     announced = any(one.code == TRUE and "announced-update" in one.clause.answers for one in judged)
     return ("that update was announced, and no known document confirms its release",) if announced else ()
 
 
 def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Iterable[Judged]) -> Supposed:
-    """Return what is supposed with the latest update of the day that is judged, where later ones were still to come."""
+    """For a past date, assume the latest update that was available then."""
     waiting = [one for one in strict if one.code == UNKNOWN and UNRELEASED in one.clause.answers and _by_day(one)]
     if not waiting:
         return supposed
@@ -88,11 +88,11 @@ def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Itera
 
 
 def _latest(field: str, ground: Ground, waiting: Sequence[Judged]) -> int | None:
-    """Return the last number before the first of which one of these statements says that it is not out."""
+    """Return the number before the first one that these statements mark as unreleased."""
     codes = ground.runner(waiting)
     return next((number for number in range(UPDATES_MAX) if TRUE in codes(put(ground.known, {field: number + 1}))), None)
 
 
 def _by_day(one: Judged) -> bool:
-    """Whether a statement asks a table of days."""
+    """Return whether a statement reads a dated table."""
     return any(isinstance(condition, InMatrix) for condition in walk(one.clause.applies))

@@ -1,8 +1,7 @@
-"""An application, release, topology or operating system that nobody named -> the requirements that fail whichever it is.
+"""Finds the requirements that fail for every value of an unstated application, release, topology or operating system.
 
-In: what an answer is made from. Out: clauses. Several clauses can say the same of different applications or releases, as that a witness
-lies on no DFS share; none of them surely applies, and yet one of them fails. What one would get wrong: the mildest of them is all that is
-certain, and where each choice fails by another fact, none of these can be called the matter.
+Several clauses can forbid the same thing for different releases, such as a witness on a DFS share. None certainly applies, yet one must
+fail. Only the mildest of their levels is certain, and nothing is reported if each value fails because of a different fact.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ _WHICH = "Which application runs on the cluster?"
 
 
 def application_in_doubt(ground: Ground) -> list[Identity]:
-    """Return the question for an application that was named and yet is not known, or without which a requirement may fail."""
+    """Return the question for the application if sources disagree on it or a failure depends on it."""
     fact = ground.known.fact(PRODUCT)
     if not isinstance(fact, Unknown):
         return []
@@ -44,7 +43,7 @@ def application_in_doubt(ground: Ground) -> list[Identity]:
 
 
 def surely_failing(ground: Ground, judged: Sequence[Judged]) -> list[Failure]:
-    """Return the requirements that fail by known facts; unless one ends all support, also those that fail whatever is not named."""
+    """Return the failures by known facts; unless one ends all support, add those that occur for every unstated value."""
     failing = _failing(ground, judged)
     found = failures(ground.known, failing, judged)
     if any(one.stands and one.level is Level.UNSUPPORTED for one in found):
@@ -54,7 +53,7 @@ def surely_failing(ground: Ground, judged: Sequence[Judged]) -> list[Failure]:
 
 
 def _beyond_the_known(ground: Ground, failing: set[str]) -> Sequence[Failure]:
-    """Return what fails with each value of an unknown field, besides the clauses that are known to be `failing`."""
+    """Return the failures common to all values of an unknown field, except the clauses already `failing`."""
     known = ground.known
     if PRODUCT not in known.values:
         return _whatever_runs(_tried(ground, PRODUCT, _candidates_for(PRODUCT, known), failing))
@@ -84,14 +83,14 @@ def _supposing(ground: Ground, field: str, value: str) -> Ground:
 
 
 def _tried(ground: Ground, field: str, values: Sequence[str], failing: set[str]) -> Iterator[list[Failure]]:
-    """Yield what surely fails with each value, and is not `failing` anyway."""
+    """Yield the certain failures for each value, except the clauses already `failing`."""
     for value in values:
         there = _supposing(ground, field, value)
         yield [one for one in surely_failing(there, there.run(there.known)) if one.judged.clause.id not in failing]
 
 
 def _whatever_runs(tried: Iterable[list[Failure]]) -> Sequence[Failure]:
-    """Return what fails without a special application, as far as every other application fares no better."""
+    """Return the failures without a special application, provided that no other application does better."""
     each = []
     for failed in tried:
         if not failed:
@@ -105,7 +104,7 @@ def _whatever_runs(tried: Iterable[list[Failure]]) -> Sequence[Failure]:
 
 
 def _whichever(known: Deployment, tried: Iterable[list[Failure]]) -> Sequence[Failure]:
-    """Return what fails by one and the same stated fact with each value."""
+    """Return the failures that the same stated fact causes for every value."""
     blamed = stated = set(known.values).union(*(one.values for one in known.listing("nodes").items)).difference(NAMING)
     each = []
     for failed in tried:
@@ -128,7 +127,7 @@ def _worst(failed: Sequence[Failure]) -> Level:
 
 
 def with_fact(deployment: Deployment, field: str, value: str | int, *, source: Source) -> Deployment:
-    """Return the deployment with one more fact. One of nodes holds for each; where no node is named, for two."""
+    """Return the deployment with one more fact. A node fact is set on every node, or on two placeholders if none is listed."""
     facts, listings, fact = deployment.facts, deployment.listings, {field: Known(value, (source,))}
     if FIELDS[field].listing is None:
         facts = {**facts, **fact}

@@ -1,1 +1,1 @@
-"""Questions in a person's words: a sentence, a product list or the line from a ticket -> a deployment, and its answer."""
+"""Parses a question, product list or ticket line into a deployment, and answers it."""

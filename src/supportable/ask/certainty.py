@@ -1,4 +1,4 @@
-"""How far the engine's answer to a text can be trusted: whether it is about what was asked, and which findings stand if it is not."""
+"""Decides whether the engine's answer addresses what a text asks, and which findings remain valid if it does not."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from supportable.verdict.judge import Judgement
 
 CLOSEST = 5
 BEYOND = 0.4
-"""The share of its score that makes a rule the point of a question."""
+"""The share of a rule's score that must come from unrecognised words for the rule to be the question's real subject."""
 
 _HOW_OR_WHY = lazy_pattern(r"(?i)\W*(?:how(?! about)|why)\b")
 _IDENTITY = frozenset(question.field for question in IDENTITY)
 
 
 def is_recognised(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
-    """Return whether all that is asked was recognised, so that the engine's answer is the answer to it."""
+    """Return whether the whole question was recognised, so that the engine's answer addresses it."""
     stated = [words.words for words in parsed.deployment.words if words.fields and words.words in parsed.text]
     if (engine.not_understood and not _names_an_uncovered_system(engine, parsed)) or not (stated or engine.findings or engine.fine):
         return False
@@ -59,9 +59,10 @@ def _names_an_uncovered_system(engine: Answer, parsed: Parsed) -> bool:
 
 
 def leaves_the_point(engine: Answer, judgement: Judgement) -> bool:
-    """Return whether a yes says nothing about something that the question names.
+    """Return whether a "supported" answer ignores something that the question mentions.
 
-    That is a feature that no clause reads, or doing without a topic that clauses only allow. In a deployment file neither is a question.
+    That is a feature that no clause reads, or the absence of a topic that clauses only allow. A deployment file may state either without
+    asking about it.
     """
     stated = stated_facts(judgement.deployment) if engine.status == SUPPORTED else {}
     features = [
@@ -83,7 +84,7 @@ def leaves_the_point(engine: Answer, judgement: Judgement) -> bool:
 
 
 def asks_beyond(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
-    """Return whether the closest rule is not the engine's, and was found mostly by words that gave no fact: then it is the point."""
+    """Return whether the closest rule is one the engine did not use, found mostly through words that gave no fact."""
     used = {finding.rule for finding in engine.findings} | {
         id_ for fine in engine.fine for id_ in (fine.clause, fine.clause.rpartition(".")[0])
     }
@@ -101,7 +102,7 @@ def _best_for_the_products(found: Found) -> Hit | None:
 
 
 def trusted_findings(engine: Answer, parsed: Parsed, found: Found, *, compiled: Sequence[Compiled], index: Index) -> tuple[Problem, ...]:
-    """Return the findings that stand although the text was only partly recognised."""
+    """Return the findings that remain valid although the text was only partly recognised."""
     clauses = {clause.id: (clause, pack.pack) for pack in compiled for clause in pack.pack.clauses}
     engine = engine._replace(findings=tuple(finding for finding in engine.findings if finding.clause in clauses))
     if found.query.is_story:
@@ -117,7 +118,7 @@ def trusted_findings(engine: Answer, parsed: Parsed, found: Found, *, compiled: 
 
 
 def _is_described(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
-    """Whether a story states, of the writer's own system, the facts that fail a requirement. A topic that it mentions is no fact."""
+    """Return whether a long post states the failing facts about the writer's own system. A mentioned topic is not a fact."""
     decisive = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
     if clause.kind != "requirement" or clause.part_of or not all(map(query.is_certain, decisive)):
         return False
@@ -132,9 +133,9 @@ def _is_described(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, 
 
 
 def _is_misread(finding: Problem, parsed: Parsed, found: Found, index: Index) -> bool:
-    """Whether a finding rests on a bare noun that was said of something else: a NAS that holds a witness holds no databases.
+    """Return whether a finding depends on a noun that refers to something else: a NAS for the witness holds no databases.
 
-    That is so where the closest rules all share a subject that the finding's rule lacks, and one of the first two has that noun, too.
+    This is assumed if the closest rules all share a subject that the finding's rule lacks, and one of the top two also contains that noun.
     """
     query, closest = found.query, found.hits[:CLOSEST]
     names = {words.words for words in parsed.deployment.words if any(field in NAMING for field, _ in words.fields)}

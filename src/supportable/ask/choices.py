@@ -1,4 +1,4 @@
-"""What somebody can choose from where a fact is asked for, by the table `choices` of the vocabularies."""
+"""The choices offered for a question, from the `choices` table of the vocabularies."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from supportable.facts.scopes import Known, fits
 from supportable.policy.choices import Choice, choices_of
 
 _NEWEST = 4
-"""So many releases of each family of systems are offered before the older ones."""
+"""This many releases of each operating system family are offered before the older ones."""
 
 
 def choices_for(field: str, known: Known) -> tuple[Choice, ...]:
-    """Return what one can choose from; nothing for a number, a version, a date or a text.
+    """Return the choices for a field; empty for a number, version, date or text.
 
     >>> [one.text for one in choices_for("workload.topology", {"workload.product": "sql-server"})]
     ['failover cluster instance', 'availability group']
@@ -30,7 +30,7 @@ def choices_for(field: str, known: Known) -> tuple[Choice, ...]:
 
 
 def has_options(field: str) -> bool:
-    """Return whether a field has choices in words of their own, which may settle several facts at once."""
+    """Return whether a field has custom-worded choices, which may set several facts at once."""
     return any(entry.options for entry in choices_of(field))
 
 

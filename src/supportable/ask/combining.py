@@ -1,4 +1,4 @@
-"""Whole answers for several systems -> one answer: the one that all have, or which system has which."""
+"""Combines the answers for several systems into one: their common answer, or the status of each."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def of_alternatives(each: Mapping[str, Answer]) -> Answer:
 
 
 def of_candidates(field: str, each: Mapping[str, Answer], unanswered: Answer) -> Answer:
-    """Return the answer for the usual values of a field that is not stated. A yes names those for which it holds."""
+    """Combine the answers for the usual values of an unstated field. A "supported" answer names the values it holds for."""
     if any(answer.status in REFUSED for answer in each.values()):
         whole = of_alternatives(each)
         return whole._replace(questions=unanswered.questions) if whole.status == OPEN else whole._replace(headline="")
@@ -60,7 +60,7 @@ def of_candidates(field: str, each: Mapping[str, Answer], unanswered: Answer) ->
 
 
 def of_releases(field: str, each: Mapping[str, Answer], *, in_support: int) -> Answer:
-    """Return the answer for the releases of a family, oldest first, that go with the rest; `in_support` is how many were tried."""
+    """Combine the answers for the compatible releases of a family, oldest first; `in_support` is how many were tried."""
     newest, found = list(each)[-1], {answer.status for answer in each.values()}
     if found <= REFUSED:
         # The first fault that most releases have is what the question is about.
@@ -107,7 +107,7 @@ def _in_short(names: Sequence[str]) -> str:
 
 
 def _for_the_family(answer: Answer, field: str, release: str, *, alike: bool) -> Answer:
-    """Return the answer without the dates of the release that was tried; with the name of its family where all are `alike`."""
+    """Mark an answer as covering several releases, and use the family's name if all are `alike`."""
     name = name_of(field, release)
     family = family_name(field, family_of(release, field)) if alike else name
     return answer._replace(

@@ -1,4 +1,4 @@
-"""Statements that give one field several values -> what they mean: alternatives, a change, unlike nodes, or nothing certain."""
+"""Resolves several values for one field as alternatives, a change, mixed nodes, or unrecognised words."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from supportable.language.tokens import COMMA
 from supportable.policy.phrases import COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
 
 ALTERNATIVES_MAX = 4
-"""A longer list stays unrecognised: each of its members is judged with every member of the next list."""
+"""A longer list stays unrecognised, because each member is checked with every member of the next list."""
 LISTS_MAX = 2
 
 _PRODUCT = "workload.product"
@@ -28,7 +28,7 @@ _LISTING = frozenset({*_EITHER, COMMA, "and", "und", "on", "with"})
 
 
 class Resolved(NamedTuple):
-    """One system that a question is about. `label` tells it from the alternatives; `doubtful` are the places that were given up."""
+    """One system that a question is about. `label` distinguishes it from the alternatives; `doubtful` are the unresolved spans."""
 
     found: tuple[Statement, ...]
     label: tuple[str, ...] = ()
@@ -186,7 +186,7 @@ def _facts_of(side: _Side, field: str) -> Fields:
 
 
 def _mapped(facts: Fields, pair: Phrase, *, keep: bool) -> Fields:
-    """Return facts under the fields that a pair gives them; with `keep`, those of nodes stay as they are."""
+    """Return facts renamed as a pair specifies; with `keep`, node facts also keep their own names."""
     own = {field: value for field, value in facts.items() if keep and FIELDS[field].listing}
     return own | {pair.other[field]: value for field, value in facts.items() if field in pair.other}
 
@@ -204,7 +204,7 @@ def _keeping(system: Resolved, field: str, kept: _Side, sides: Sequence[_Side]) 
 
 
 def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side]) -> Resolved:
-    """Return the system in which a phrase counts before a name and a denial before a mere mention; what loses is not recognised."""
+    """Prefer a phrase to a name and a negation to a mention; the losing words count as unrecognised."""
     # Among the fields of a cluster, "no" means that something is switched off.
     is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
     denied = [side for side in sides if (is_switch and side.value is False) or any(statement.denied for statement in side.statements)]

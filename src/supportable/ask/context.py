@@ -1,4 +1,4 @@
-"""What a question is about as far as it has been read, which decides the phrases that count in it."""
+"""The facts recognised in a question so far, which determine the phrases that apply to it."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ VARIANTS_MAX = 8
 
 
 class _Named(dict[str, Value | _Absent]):
-    """Facts of which one that is not named is `none`."""
+    """A mapping of facts in which every unnamed field is `none`."""
 
     def __contains__(self, field: object) -> bool:
         return True
@@ -29,7 +29,7 @@ class _Named(dict[str, Value | _Absent]):
 
 
 class Context:
-    """The facts that were named, with what follows from them. Where a field has several values, a phrase may be for any of them."""
+    """The named facts and those derived from them. If a field has several values, a phrase may match any of them."""
 
     def __init__(self, text: Text, named: Iterable[Fields], *, clustered: bool) -> None:
         self.text, self.clustered = text, clustered
@@ -47,7 +47,7 @@ class Context:
         return self._is_about(phrase) and self._has_its_neighbours(phrase)
 
     def matches(self, phrase: Phrase) -> list[Match]:
-        """Return the places of a phrase, if it counts in this question."""
+        """Return the matches of a phrase, if it applies to this question."""
         templates = phrase.say if self._is_about(phrase) else ()
         found = [match for template in templates for match in self.text.matches(template) if match.taken]
         return found if found and self._has_its_neighbours(phrase) else []
@@ -59,7 +59,7 @@ class Context:
         return all(map(self.text.matches, phrase.near)) and not any(map(self.text.matches, phrase.unless))
 
     def accounted_for(self, phrase: Phrase) -> set[int]:
-        """Return the tokens that need no further understanding where a phrase counts."""
+        """Return the tokens that count as recognised when a phrase applies."""
         return {place for template in (*phrase.near, *phrase.also) for match in self.text.matches(template) for place in match.taken}
 
 

@@ -1,4 +1,4 @@
-"""Words that describe one system -> its facts and components, as if they had been read from evidence."""
+"""Turns the description of one system into facts and components, as if they had been read from evidence."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def reading_of_words(text: str, question: Question) -> Reading:
 
 
 def _name(deployment: Deployment) -> str:
-    """Return a name from the workload, or else the system, and the first component; nothing where no system is named."""
+    """Build a name from the application or system and the first component; empty if no system is named."""
     nodes = deployment.listing("nodes").items
     values = {**(nodes[0].values if nodes else {}), **deployment.values}
     fields = ("workload.release", "workload.product", "nodes.os.release", "cluster.service", "nodes.hypervisor")

@@ -1,4 +1,4 @@
-"""What a question implies without saying it: the cluster software that "cluster" means, the systems to try where none is named."""
+"""Infers what a question leaves unsaid: the cluster software that "cluster" means, and the systems to try if none is named."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from supportable.ask.matching import Fields, Text
 from supportable.policy.phrases import Phrase
 
 Candidates = Mapping[str, tuple[tuple[str, ...], ...]]
-"""By field, what may be meant where it is not stated: single values, or families of releases from the oldest on."""
+"""The possible values of each unstated field: single values, or release families from the oldest release on."""
 
 
 class Implied(NamedTuple):
-    """The entries of `implied` that count with the facts that each adds, the values to try, and the context with all of it."""
+    """The applicable `implied` entries with the facts each adds, the values to try, and the resulting context."""
 
     entries: tuple[tuple[Phrase, Fields], ...]
     candidates: Candidates

@@ -1,4 +1,4 @@
-"""`Is this release still supported?` -> its last day, whatever it runs on."""
+"""Answers "Is this release still supported?" with its end-of-support date, regardless of platform."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _OF_A_RELEASE = (*_RELEASES, "service_pack", "product", "hypervisor", "virtual")
 
 
 def life_cycle(judgement: Judgement) -> Answer | None:
-    """Return until when the one release is supported that a question names; `None` where it names more, or that is not so."""
+    """Return until when the one named release is supported; `None` if the question names more or support has ended."""
     topics = topics_of(judgement.deployment)
     stated = {field: value for field, value in stated_facts(judgement.deployment).items() if value is not ABSENT and field not in topics}
     releases = {field for field in stated if field.endswith(_RELEASES) and field not in _UPDATES}
@@ -67,7 +67,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
 
 
 def longest_support(judgement: Judgement, field: str) -> str:
-    """Return until when the longest offer lasts, where an answer waits for `field` to say which was bought."""
+    """Describe how long the longest offer lasts, for an answer that needs `field` to know which was bought."""
     offers = FIELDS[field].values if field.endswith(_BOUGHT) else ()
     bought = {offer: with_answers(judgement.deployment, {field: offer}) for offer in offers}
     packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]

@@ -1,4 +1,4 @@
-"""Questions about one point and not about a whole system: the most nodes there may be, and what a maker says of its product alone."""
+"""Answers questions about a single point: the maximum number of nodes, and a vendor's position on its product alone."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version
 
 
 def most_nodes(system: System, engine: Engine) -> Answer | None:
-    """Return the greatest number of nodes with which the answer is yes, and the rule that one more would break; `None` without one."""
+    """Return the largest supported node count and the rule that limits it; `None` if no limit is found."""
     clauses = {clause.id: clause for compiled in engine.packs for clause in compiled.pack.clauses}
     conditions = (part for clause in clauses.values() if clause.requires is not None for part in walk(clause.requires))
     bounds = sorted({part.bound for part in conditions if isinstance(part, Count) and part.operator == "at_most" and part.bound > 1})
@@ -61,7 +61,7 @@ def _with_nodes(deployment: Deployment, count: int) -> Deployment:
 
 
 def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer | None:
-    """Return the yes of a maker to a question about its product alone; `None` unless its clauses read and allow all that is stated."""
+    """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated."""
     judgement = engine.judged(system.deployment)
     ground = ground_of(judgement)
     settled = settle(ground)

@@ -18,9 +18,9 @@ Fields = Mapping[str, Value | _Absent]
 Slot = Value | float | _Absent
 
 GAP_MAX = 10
-"""So many tokens a gap skips; a name counts as one."""
+"""The maximum number of tokens that a gap skips; a name counts as one."""
 STEPS_MAX = 5_000
-"""So many parts of a template are tried from one token, however many gaps it has."""
+"""The maximum number of template parts tried from one token, which bounds templates with many gaps."""
 
 _UNITS: Mapping[str, Mapping[str, float]] = {
     "gb": {"mb": 1 / 1024, "gb": 1, "gib": 1, "gig": 1, "gigabyt": 1, "tb": 1024, "tib": 1024, "terabyt": 1024,
@@ -32,7 +32,7 @@ _UNITS: Mapping[str, Mapping[str, float]] = {
 
 
 class Name(NamedTuple):
-    """A recognised name: the tokens from `first` up to `last`, and what it may mean. That of a family of releases means each of them."""
+    """A recognised name: the tokens from `first` up to `last`, and its meanings. A family name means each of its releases."""
 
     first: int
     last: int
@@ -41,7 +41,7 @@ class Name(NamedTuple):
 
 
 class Match(NamedTuple):
-    """The tokens from `first` up to `last`, those among them that the template takes for itself, and the values of its slots."""
+    """The tokens from `first` up to `last`, those that the template consumes (`taken`), and its slot values."""
 
     first: int
     last: int
@@ -77,7 +77,7 @@ class Text:
         return {place: run for place, run in runs if "_".join(run) in towns}
 
     def matches(self, template: Template) -> list[Match]:
-        """Return the match from each token on that takes most tokens, and of these the shortest."""
+        """For each start token, return the match that consumes the most tokens, and among those the shortest."""
         if template not in self._found:
             starts = self._starts(template) if self._has_words_for(template) else ()
             best = (min(self._from(template, place), key=lambda match: (-len(match.taken), match.last), default=None) for place in starts)

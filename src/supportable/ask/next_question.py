@@ -1,7 +1,6 @@
-"""An answer, and what was asked so far -> the most useful question that is left, with what one can answer.
+"""Chooses the most useful remaining question and its choices, and turns the user's reply into facts.
 
-In: the answer to a deployment, its facts, and the answers given, of which `None` is "nobody knows". Out: `NextQuestion`, whose `read` turns
-a choice or a text into facts to go on with. What one would get wrong: a question that was answered by "nobody knows" never comes back.
+An answer of `None` means "don't know", and that question is never asked again.
 """
 
 from __future__ import annotations
@@ -32,9 +31,10 @@ DONT_KNOW = ("", "?", "don't know", "dont know", "do not know", "unknown", "nobo
 
 
 class NextQuestion(NamedTuple):
-    """A question: `field` is what it is about, `fields` are all that it settles, `how` says how to find out, `why` which rule waits for it.
+    """A question about `field`. `fields` are all the fields it settles, `how` says how to find out, and `why` names the rule that needs
+    it.
 
-    `choices` are the usual answers; where there are none, `kind` says what is asked for: integer, version, date or text.
+    `choices` are the usual answers. If there are none, `kind` is the expected type: integer, version, date or text.
     """
 
     text: str
@@ -52,9 +52,9 @@ class NextQuestion(NamedTuple):
         return {"text": self.text, "field": self.field, "how": self.how, "why": self.why, "kind": self.kind, "choices": choices}
 
     def read(self, said: Value | None) -> dict[str, Value | None]:
-        """Return the facts that an answer states: a choice, any name that people use, yes, a number; `None` for "nobody knows".
+        """Return the facts in a reply: a choice, a product name, yes, a number, or `None` for "don't know".
 
-        Raise `UsageError` for what is no answer.
+        Raise `UsageError` if the reply is not recognised.
         """
         nothing: dict[str, Value | None] = dict.fromkeys(self.fields)
         text = ("yes" if said else "no") if isinstance(said, bool) else "" if said is None else str(said).strip()
@@ -80,7 +80,7 @@ class NextQuestion(NamedTuple):
 
 
 def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> Iterator[NextQuestion]:
-    """Yield the questions that are left, the most useful first; none where no answer could change anything, or nobody knows any."""
+    """Yield the remaining questions that could change the result, the most useful first."""
     known = _known(judgement)
     for asked, field in _left(answer, known, answers):
         yield _question(asked, field, known, judgement)
@@ -112,13 +112,13 @@ def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers
 
 
 def _leading(answer: Answer, known: Mapping[str, Value | _Absent]) -> Iterator[Asked]:
-    """Yield what is best asked before the system and the cluster software, which it narrows down or settles."""
+    """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
     if answer.only_rule is None and any(one.fields[0] in _IDENTITY for one in answer.questions):
         yield from (Asked(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
 
 
 def rule_waiting_for(judgement: Judgement, field: str) -> str:
-    """Return a rule that waits for a fact, with its issuer, of those that may lower the level most."""
+    """Return the vendor and text of the most severe rule that needs a fact."""
     waiting = [
         one
         for verdict in judgement.verdicts

@@ -1,4 +1,4 @@
-"""A question -> its tokens, with a family's name before each bare release and with turns of speech read as the plain word."""
+"""Normalises a question: adds the family name before each bare release, and replaces idioms with plain words."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ _RELEASES = ("workload.release", "nodes.os.release")
 
 
 def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
-    """Return the words with the name of its family before each release that has none.
+    """Insert the family name before each release that lacks one.
 
-    A phrase may say whose release it is. One that is `weak` only marks it, and gives way to the families that the question names.
+    A phrase may specify the family. A `weak` phrase only marks the release, and families named in the question take precedence.
     """
     context = Context(text, named_in(text), clustered=False)
     marked: dict[int, Phrase] = {}
@@ -87,7 +87,7 @@ def text_of(words: str) -> Text:
 
 
 def with_plain_words(words: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
-    """Return the tokens in which each phrase with `reads_as` is that word, and the places of the words that were replaced."""
+    """Replace each phrase that has `reads_as` with that word; return the tokens and the replaced spans."""
     context = Context(text, named_in(text), clustered=False)
     found = [(phrase, match) for phrase in phrases if phrase.reads_as for match in context.matches(phrase)]
     tokens: dict[int, Token | None] = {}
@@ -108,7 +108,7 @@ def _plain_word(phrase: Phrase, match: Match, text: Text) -> Token:
 
 
 def blanked(words: str, places: Sequence[tuple[int, int]]) -> str:
-    """Return the words with blanks at some places, so that all other places stay what they are."""
+    """Replace some spans with spaces, so that all other offsets stay valid."""
     letters = list(words)
     for start, end in places:
         letters[start:end] = " " * (end - start)

@@ -1,6 +1,6 @@
-"""The engine's verdict on one rule, for which only the facts that this rule reads are asked.
+"""Checks a single rule, asking only for the facts that it reads.
 
-Nothing is assumed but that the nodes are alike. Rules without a condition (statements, duties) can only be found to apply, or not.
+The only assumption is that all nodes are alike. For rules without a condition (statements, duties) the result is only whether they apply.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ def judge_rule(
 
 
 def with_asked_rule(judgement: Judgement) -> Judgement:
-    """Return a verdict in which the closest rule leads what is in order, if it is met by a fact that the question states."""
+    """List the closest rule first among the passed checks, if a fact stated in the question meets it."""
     answer = judgement.answer
     if answer is None or not answer.passages or any(finding.rule == answer.passages[0].clause for finding in answer.findings):
         return judgement

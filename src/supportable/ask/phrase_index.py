@@ -1,6 +1,6 @@
 """Finds the phrases that may match a question, without loading the thousands that cannot.
 
-Those of the packs that ship lie one after the other in a file of the cache, with an index from stems to their places in it.
+The shipped packs' phrases are stored consecutively in a cache file, with an index from stems to offsets.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from supportable.policy.vocabularies import load_shipped_words
 
 _TABLES = ("phrases", "implied", "pairs")
 _ANY_TEXT = ""
-"""Stands in the index for the stems of a phrase that needs none."""
+"""The index key for phrases that need no particular stem."""
 
 _Place = tuple[int, int]
 """Where a phrase begins in the file, and its length."""
 
 
 class StoredPhrases:
-    """The phrases that ship, from the cache, which gets them if it lacks them."""
+    """The shipped phrases, read from the cache and written to it if missing."""
 
     def __init__(self) -> None:
         self._entries = Entries(cache_folder(os.environ), [*PARSER, str(Path(__file__).parent)], [shipped.digest for shipped in SHIPPED])

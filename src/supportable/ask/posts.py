@@ -1,4 +1,4 @@
-"""A post of a forum, or a mail -> its sentences without addresses, tags, greetings and the names of people and machines."""
+"""Cleans a forum post or email of addresses, tags, greetings, and the names of people and machines."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ POINTING_BACK = (
     r"|these|those|such|(?:on|with|in) them|above|so|then|(?<!is )(?<!are )there(?! is| are)|here|anyway"
     r"|(?:the|our|my) (?:\w+ )?(?:setup|config\w*|design|scenario|approach|plan)|das|dies\w*|damit|darauf|dort"
 )
-"""Words by which a question is about what was told before it."""
+"""Words by which a question refers back to earlier sentences."""
 
 
 def bare(text: str) -> str:
-    """Return what a post says.
+    """Return the cleaned text of a post.
 
     >>> bare("Re: Hi all. Do **SQL01** and SQL02 need it? https://example.com/sql-2016 Regards")
     'Hi all. Do and need it? Regards'
@@ -46,7 +46,7 @@ def bare(text: str) -> str:
 
 
 def _with_numbered_nodes(text: str) -> str:
-    """Return the text with "one node" and "the other node" for numbered nodes of which it tells something."""
+    """Replace numbered nodes that the text describes with "one node" and "the other node"."""
     text = _TWO_NODES.sub(
         lambda nodes: f"one node{nodes['told']} and the other node" if re.search(r"\d|\w\.\w", nodes["told"]) else nodes[0], text
     )

@@ -1,4 +1,4 @@
-"""What somebody typed -> the systems that it describes, as facts and nothing more, and the words that were not recognised."""
+"""Parses typed text into the systems it describes and the words that were not recognised."""
 
 from __future__ import annotations
 
@@ -28,16 +28,16 @@ from supportable.policy.question import Question
 from supportable.search.query import TEXT_MAX
 
 NODES_MAX = 200
-"""Three times what any vendor allows. A greater number is not taken for nodes, because each release that is tried would have them all."""
+"""Three times any vendor's limit. A larger number is not read as a node count, because every release tried would copy the nodes."""
 
 _Seen = Observation | Listed | Words
 
 
 class System(NamedTuple):
-    """One system that a question is about; `label` tells it from the alternatives.
+    """One system that a question is about; `label` distinguishes it from the alternatives.
 
-    `candidates` are the values to try for what is not stated, `conditions` the implied facts that a yes has to name. `alone` is set
-    where the question may be about one product by itself, and has the clauses that speak for that product.
+    `candidates` are the values to try for unstated fields, and `conditions` the implied facts that a "supported" answer must name. `alone`
+    is set if the question may be about one product by itself, and holds the clauses for that product.
     """
 
     deployment: Deployment
@@ -48,9 +48,9 @@ class System(NamedTuple):
 
 
 class Parsed(NamedTuple):
-    """A question as it was read. `passed_over` are words around it that need not be recognised; `remarks` tell the asker what was done.
+    """A parsed question. `passed_over` are surrounding words that need not be recognised; `remarks` explain the parsing to the user.
 
-    `day` is the day that its words ask about, where that is not the day of asking.
+    `day` is the date that the text asks about, if that is not today.
     """
 
     text: str
@@ -67,12 +67,12 @@ class Parsed(NamedTuple):
         return self.systems[0].deployment
 
     def of_its_day(self, question: Question) -> Question:
-        """Return the question for the day that is asked about."""
+        """Return the question with the date that the text asks about."""
         return question._replace(as_of=self.day, now="") if self.day else question
 
 
 def parse(words: str, today: str = "") -> Parsed:
-    """Return how a question is read; without `today` a time that it names is not recognised."""
+    """Parse a question; without `today`, dates in it are not recognised."""
     typed = bare(words[:TEXT_MAX])
     remarks = [Understood(word, f"read as `{meant}`", {}) for word, meant in slips_in(typed).items()]
     text = without_slips(typed)
@@ -150,7 +150,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
 
 
 def _with_components(seen: Sequence[_Seen], components: Mapping[str, Found]) -> list[_Seen]:
-    """Return what was seen with the listing of the components, whose names are explained by their kind and not by what they imply."""
+    """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
     kept = [part for part in seen if not (isinstance(part, Words) and part.words in components)]
     for words, found in components.items():
         source = Source(ASKED, None, words)
@@ -160,7 +160,7 @@ def _with_components(seen: Sequence[_Seen], components: Mapping[str, Found]) -> 
 
 
 def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
-    """Return whether a family that is named without a release is that of a release which is named, if any is."""
+    """Return whether each family named without a release agrees with the releases that are named."""
     for field, families in read.families.items():
         stated = {family_of(facts[field], field) for facts in named if field in facts}
         if stated and not stated & {family_of(family[-1], field) for family in families}:

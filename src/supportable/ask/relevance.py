@@ -1,6 +1,6 @@
-"""Words that nothing understood, in the story around a question -> whether the answer may hang on them.
+"""Decides whether unrecognised words in the text around a question could affect the answer.
 
-They may where they deny, compare or count; look like a name; are what something runs on or with; or are a subject of vendors' rules.
+They could if they negate, compare or count, look like a name, name what something runs on or with, or are a subject of vendors' rules.
 """
 
 from __future__ import annotations
@@ -20,16 +20,16 @@ _MEANS = r"\b(?:on|onto|in|into|with|over|via|as|under|behind|through|us(?:e[sd]
 _HAVING = r"\b(?:ha(?:s|ve)|are)"
 _SHARING = lazy_pattern(r"(?i)\bonly (?:one|on|in|a)\b|\bsame (?:\w+ )?(?:host|server|machine|node|disk|LUN|volume|drive|database|time)")
 _SMALL_WORDS = frozenset({"same", "other", "only", "single", "old", "instead", "together", "inside", "separate", "dedicated", "long"})
-"""After a preposition, too, these name no thing."""
+"""These do not name a thing, even after a preposition."""
 
 
 def is_turning(word: str) -> bool:
-    """Return whether a word denies, compares or counts."""
+    """Return whether a word negates, compares or counts."""
     return _TURNING.fullmatch(word) is not None
 
 
 def may_decide(words: str, sentence: str) -> bool:
-    """Return whether words of a sentence may be what a vendor rules on.
+    """Return whether some words of a sentence could be the subject of a vendor's rule.
 
     >>> told = "We span both towns overnight, on floppies, with ZFS, renamed"
     >>> [may_decide(one, told) for one in ("span", "towns overnight", "floppies", "ZFS", "renamed")]

@@ -1,7 +1,7 @@
-"""A text and what was understood of it -> the other words that add nothing: repetitions, and denials of what is no part of a system.
+"""Finds unrecognised words that add nothing: repetitions, and negations that are not about the system.
 
-Mind that `dynamic memory and dynamic disks` repeats a word for another thing, `two nodes and two witnesses` a number; and
-`we do not use it` denies whatever was named before.
+A repeated word can name another thing (`dynamic memory and dynamic disks`, `two nodes and two witnesses`), and `we do not use it` negates
+whatever was named before. These are kept.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _DOING = lazy_pattern(r"(?i)\b(?:us(?:e|ed|ing)|ha(?:ve|s|d)|do|did|need|want|ru
 
 
 def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[object]) -> Iterator[Span]:
-    """Yield the places of words that add nothing to the `understood` ones, which give these `numbers`.
+    """Yield the spans of words that add nothing to the `understood` spans, which state these `numbers`.
 
     >>> text = "We cannot afford a consultant. Is eight allowed in an availability group, and is the group covered?"
     >>> [text[start:end] for start, end in needless_in(text, [(54, 72)], numbers={8})]
@@ -53,13 +53,13 @@ def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[ob
 
 
 def _stands_alone(after: str) -> bool:
-    """Whether what follows a word names no thing that the word would describe."""
+    """Return whether a word is not followed by a noun that it would describe."""
     following = _WORD.search(after)
     return following is None or (is_plain(following[0]) and not is_part(following[0]))
 
 
 def _denies_no_part(before: str, after: str) -> bool:
-    """Whether somebody denies something of daily life, and says what."""
+    """Return whether a person is the subject of a negation with an explicit, non-technical object."""
     words = _WORD.findall(f"{before} {after}")
     ordinary = all((is_plain(one) or is_everyday(one)) and not is_part(one) for one in words)
     told = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())

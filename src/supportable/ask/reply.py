@@ -1,6 +1,6 @@
-"""A question in words -> one of three replies: a verdict, the closest rules, or what a vendor's support does.
+"""Chooses the reply to a question: a verdict, the closest rules, or a vendor's support procedure.
 
-Search finds rules and the engine judges facts. This module only chooses what is shown: it may withhold a status, and never makes one.
+Search finds rules and the engine checks facts. This module only chooses what is shown: it may withhold a status, but never creates one.
 """
 
 from __future__ import annotations
@@ -30,10 +30,10 @@ from supportable.verdict.judge import Judgement
 
 PASSAGES_MAX = 5
 LEADING = 3
-"""So many of the best matches decide what a question is about."""
+"""This many top matches determine what a question is about."""
 HITS_MAX = 30
 CLEAR_LEAD = 1.25
-"""A match is clearly the best where its score is so many times that of the next."""
+"""A match is clearly the best if its score exceeds the next by this factor."""
 
 _HEADLINES = {
     NOT_SUPPORTED: "Closest rules (not a verdict); the system you named is not supported",
@@ -41,7 +41,7 @@ _HEADLINES = {
 }
 
 Packs = Callable[[Question, Deployment | None], list[Compiled]]
-"""Gives the packs of a day. Those that have nothing to say about a deployment, if one is given, may stay closed."""
+"""Returns the compiled packs for a date. If a deployment is given, packs that do not apply to it need not be loaded."""
 
 
 def reply(
@@ -158,7 +158,7 @@ def _rules(clauses: Sequence[str], found: Found, *, index: Index, question: Ques
 
 
 def _is_the_point(engine: Answer, found: Found) -> bool:
-    """Whether the engine refuses something by a rule that search, too, finds for the question. Other words cannot undo a refusal."""
+    """Return whether the engine's first failure is also a top search result. Unrecognised words cannot undo such a failure."""
     closest = {rule.clause for rule in found.rules[:LEADING]}
     return engine.status in (NOT_SUPPORTED, LIMITED) and engine.findings[0].rule in closest
 

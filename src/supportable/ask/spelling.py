@@ -1,6 +1,6 @@
-"""A question -> the same with the slips of the hand mended in the words that questions are made of.
+"""Corrects typos in the words that questions commonly use.
 
-What one would get wrong: `controlled`, `fitness` and `shard` are one letter away from such words, and no slips.
+Real words one letter away from those, such as `controlled`, `fitness` and `shard`, must not be corrected.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ def slips_in(text: str) -> dict[str, str]:
 
 
 def without_slips(text: str) -> str:
-    """Return the text as it was meant."""
+    """Return the text with its typos corrected."""
     slips = slips_in(text)
     return _WORD.sub(lambda word: slips.get(word[0], word[0]), text)
 

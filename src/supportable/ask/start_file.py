@@ -1,7 +1,6 @@
-"""A deployment, as far as it is known -> a short deployment file to fill in, with the questions that matter there.
+"""Writes a starter deployment file from the known facts and the answer's questions.
 
-In: facts, and the questions of the answer. Out: YAML with names as people write them. What is known stands as it is; what matters and is
-not known is a comment with its question, and reads back as unknown.
+Values use product names. Each relevant unknown fact is a comment with its question, so it reads back as unknown.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ _WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 def start_file(
     deployment: Deployment, questions: Sequence[Asked], file: str, examples: Mapping[str, Value] | None = None, *, partial: bool = False
 ) -> str:
-    """Return the file; `examples` are values to show for what is asked. With `partial`, nodes that were not counted stay so."""
+    """Return the file; `examples` are sample values for the questions. With `partial`, an incomplete node list is marked as such."""
     unwritten = [one.words for one in deployment.words if not one.fields and not one.text and one.source.file == ASKED]
     implied = [words for words in deployment.words if words.implied]
     deployment = _without_what_follows(deployment)
@@ -89,7 +88,7 @@ ALWAYS_WRITTEN = ("workload.product", "cluster.service")
 
 
 def _without_what_follows(deployment: Deployment) -> Deployment:
-    """Return the deployment without facts that follow from the others: who reads the file gets them back. What people look for stays."""
+    """Remove the facts that are derived again when the file is read, except those in `ALWAYS_WRITTEN`."""
     facts, nodes = dict(deployment.facts), [dict(one.facts) for one in deployment.listing("nodes").items]
     for field in dict.fromkeys(one.field for one in rules() if not one.usual and one.field not in ALWAYS_WRITTEN):
         for own in nodes if FIELDS[field].listing is not None else [facts]:
@@ -110,7 +109,7 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
 
 
 def asked_in_a_file(judgement: Judgement) -> list[Asked]:
-    """Return the questions that a file asks: what has to be known first, and what matters then, one field each."""
+    """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "questions come from an answer"
     deployment = judgement.deployment
     known = {*deployment.values, *(field for one in deployment.listing("nodes").items for field in one.values)}
@@ -119,7 +118,7 @@ def asked_in_a_file(judgement: Judgement) -> list[Asked]:
 
 
 Leaf = tuple[str, str]
-"""A value as it is written, and the question behind it; empty where it is known."""
+"""A value as written, and its question; the question is empty for a known value."""
 Tree = dict[str, "Leaf | Tree"]
 
 
@@ -166,12 +165,12 @@ def _lines(tree: Tree, indent: int) -> Iterator[str]:
 
 
 def _likely(field: str, known: Mapping[str, Value | _Absent]) -> Sequence[Value]:
-    """Return the first value that can be chosen and says that something is there."""
+    """Return the first choice for a field other than `none`."""
     return [value for one in choices_for(field, known) for value in [one.facts.get(field)] if value not in (None, "none")][:1]
 
 
 def _example(field: str, examples: Mapping[str, Value]) -> str:
-    """Return a value to put another in place of."""
+    """Return a sample value for the user to replace."""
     if field in examples:
         return _value(field, examples[field])
     return {"integer": "1", "date": "2026-01-31"}.get(FIELDS[field].kind, '"1.0"')

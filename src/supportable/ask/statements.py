@@ -1,4 +1,4 @@
-"""A question -> what each of its phrases and names states. Of two phrases that take the same word, the longer counts."""
+"""Extracts what each phrase and name in a question states. If two phrases match the same word, the longer wins."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from supportable.policy.phrases import CLUSTER, COUNTS, DENIES_NEXT, DENIES_PREV
 
 RELEASES = ("workload.release", "nodes.os.release")
 ROUNDS_MAX = 3
-"""A phrase may name a product for which further phrases count; so often they are looked for."""
+"""The number of matching rounds: a phrase may name a product that enables further phrases."""
 
 _TOPOLOGY = "workload.topology"
 
@@ -47,10 +47,10 @@ class Statement(NamedTuple):
 
 
 class Statements(NamedTuple):
-    """A question as far as it was read.
+    """The statements found in a question.
 
-    `accounted` are the tokens that need no further understanding, `doubtful` those that stay unrecognised though they hold names or
-    plain words. `skipped` are the parts that are about something else; `unread` the places in `words` that are no names.
+    `accounted` are the tokens that count as recognised, and `doubtful` the spans that stay unrecognised although they contain names or
+    plain words. `skipped` are the parts about something else, and `unread` the spans of `words` that are not names.
     """
 
     words: str
@@ -149,7 +149,7 @@ def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, 
 
 
 def _is_cue(phrase: Phrase) -> bool:
-    """Return whether a phrase only marks words, and leaves them to others."""
+    """Return whether a phrase only marks words without consuming them."""
     return bool(phrase.cue) and phrase.sets is None and not (phrase.implies or phrase.differ)
 
 
@@ -160,7 +160,7 @@ def _is_stating(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
 
 
 def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
-    """Return whether a match neither lies inside a longer name nor takes a part of a release; what states nothing may."""
+    """Return whether a match neither lies inside a longer name nor splits a release; a phrase that states nothing always may."""
     if phrase.cue in (DENIES_NEXT, DENIES_PREVIOUS):
         # `fencing disabled` is a name, and says so itself.
         return text.name_at.keys().isdisjoint(match.taken)
@@ -191,7 +191,7 @@ def _clause_from(text: Text, first: int) -> Span:
 
 
 def _names_beside(words: str, hidden: Sequence[Span]) -> Understood:
-    """Return the names outside some places. A plain word is no mistyped name, and `PowerShell` only begins with one."""
+    """Return the names outside some spans. A plain word is not a mistyped name, and `PowerShell` only begins with one."""
     rest = blanked(words, hidden)
     names = mentions_in(rest, final=True)
     if plain := [typed for typed, _ in names.mended if is_plain(typed)]:
@@ -210,7 +210,7 @@ def _families(names: Sequence[Name]) -> Candidates:
 
 
 def _with_denials(found: Sequence[Statement], cues: dict[str, list[Span]], text: Text) -> tuple[list[Statement], list[Span]]:
-    """Return the statements with the opposite of each that is denied, and the places of those that have no opposite."""
+    """Invert each negated statement; also return the spans of negated statements that have no opposite."""
     before = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
     after = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
     kept, undone = [], []

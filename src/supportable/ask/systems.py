@@ -1,6 +1,6 @@
-"""One system of a question -> the engine's answer. Where the question leaves something unsaid, the answers for what it may mean.
+"""Answers one system of a question, trying the possible values of whatever the question leaves out.
 
-People ask "may a cluster run on domain controllers?" and mean any release in support, at any size.
+"May a cluster run on domain controllers?" means any supported release, at any cluster size.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from supportable.verdict.judge import Judgement, judge
 SYSTEM, RELEASE = "nodes.os.release", "workload.release"
 TRIED = Source(ASKED, None, "not named")
 RELEASES_MAX = 5
-"""So many releases of a family are tried together, the newest first; older ones only where those decide nothing."""
+"""This many releases of a family are tried, the newest first; older ones only if these decide nothing."""
 SIZES = (2, 3)
 """Two nodes have rules of their own, and odd and even numbers differ in their votes."""
 NO_APPLICATION = Assumed(
@@ -40,7 +40,7 @@ NO_APPLICATION = Assumed(
 
 
 class Engine:
-    """Answers deployments by the packs of one day."""
+    """Answers deployments using the packs for one date."""
 
     def __init__(self, packs: Sequence[Compiled], question: Question) -> None:
         self.packs, self.question = packs, question
@@ -73,7 +73,7 @@ class Engine:
         )
 
     def meant(self, deployment: Deployment, candidates: Candidates) -> Answer:
-        """Return the answer for a deployment; where that decides nothing, the answer for all that it may mean."""
+        """Return the answer for a deployment; if that is undecided, combine the answers for everything it may mean."""
         answer = self.answer(deployment)
         if answer.status in REFUSED or answer.findings:
             return answer
@@ -123,7 +123,7 @@ class Engine:
     def _each_release(
         self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates
     ) -> Iterator[tuple[str, Answer]]:
-        """Yield the answer for each release that was out on the day, the newest first."""
+        """Yield the answer for each release that was available on the date, the newest first."""
         is_out = False
         for release in reversed(releases):
             tried = with_fact(deployment, field, release, source=TRIED)
@@ -135,7 +135,7 @@ class Engine:
             yield release, self.meant(tried, candidates)
 
     def _at_any_size(self, deployment: Deployment, unanswered: Answer) -> Answer:
-        """Return the faults that a cluster whose nodes were not counted has at every size, if there are any."""
+        """For a cluster of unknown size, return the problems that it has at every size, if any."""
         nodes = deployment.listing("nodes")
         if deployment.values.get("cluster.service", ABSENT) is ABSENT or not nodes.items or nodes.complete:
             return unanswered

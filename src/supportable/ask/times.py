@@ -1,6 +1,6 @@
-"""`Will it be supported in 2028?` -> the day that is judged: the last of the time that is named, or the first after it.
+"""Finds the date that a question asks about: the last day of the named period, or the first day after it.
 
-What one would get wrong: `built in March 2019` dates the system and not the question, and `supported in 2019` may name a release.
+Not every date qualifies: `built in March 2019` dates the system, and `supported in 2019` may name a release.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from supportable.language.tokens import NUMBERS
 MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December")
 _MONTH = "|".join((*MONTHS, "Sept", *(one[:3] for one in MONTHS)))
 DAY = lazy_pattern(rf"(?i)\b(in|after|since|until|through|as of) (?:(?:{_MONTH}) )?((?:19|20)\d\d)\b")
-"""A time by its year, whatever it dates."""
+"""Matches any time given by its year, whatever it refers to."""
 
 _LEADING = r"(?P<back>back )?(?P<how>in|during|after|beyond|past|until|till|through(?:out)?|by|as of|on|at)(?P<end> (?:the )?end of)?"
 _PERIOD = (
@@ -30,7 +30,7 @@ _NAMED = lazy_pattern(rf"(?i)\b(?:{_LEADING}|(?<=supported)(?= (?:{_MONTH}) 20))
 _TOLD = lazy_pattern(rf"(?i)\b(?:(?:back )?(?:in|on|at|as of|from) )?(?<![\w.-]){_PERIOD}")
 _THEN = lazy_pattern(r"(?i)(?:^|[,;:-] )(?:\w+ )?(?:was|were|did|would(?: \w+){1,3} have)\b|\d, could\b|\b(?:back then|at the time)\b")
 _OF_NOW = lazy_pattern(r"(?i)\b(?:is|are|do|does|will|has|have|can|may(?! \d)|still|now|today|since|last|we|our|I|my)\b")
-"""Without these a text is a note, and the time in it is that of its question."""
+"""A text without these words is a note, and any date in it is the date asked about."""
 _OF_TODAY = lazy_pattern(r"(?i)^(?:is|are|do|does|will|has|have)\b|\bstill\b")
 _AHEAD = lazy_pattern(
     rf"(?i)\b(?:(?:{_LEADING} )?next (?P<next>year|month|spring|summer|autumn|fall|winter)"
@@ -40,11 +40,11 @@ _OF_THE_PAST = lazy_pattern(r"(?i)^(?:was|were|did|could)\b|, $")
 _DATING = lazy_pattern(r"(?i)\b(?:(?!supported|allowed|covered|maintained|certified)\w+ed|built|bought|set up|out|ends?|expires?) $")
 _OF_SUPPORT = lazy_pattern(r"(?i)\b(?:still|will|would|keep|stay)\b|\b(?:support(?:ed)?|updates|patches|fixes) $")
 _MIXED = lazy_pattern(r"(?i)\bmix|\bdifferent|\brolling")
-"""Beside these a stretch of time says how long an upgrade takes."""
+"""Next to these words, a duration is the length of an upgrade."""
 
 
 class Time(NamedTuple):
-    """The words that name a time, and the day that is judged for them."""
+    """The words that name a time, and the date to check for."""
 
     words: str
     day: str

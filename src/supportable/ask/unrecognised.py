@@ -1,6 +1,6 @@
-"""The words of a question that gave no fact: those that may be its point, and those of the story around it that may be passed over.
+"""Sorts the words that gave no fact into those that may be the point of a question and those that can be ignored.
 
-Where the question points back ("Is this supported?"), any word before it may be its point.
+If the question refers back ("Is this supported?"), any earlier word may be its point.
 """
 
 from __future__ import annotations
@@ -35,14 +35,14 @@ _PARTS = lazy_pattern(
 
 
 class Unrecognised(NamedTuple):
-    """The words that keep the answer from being a yes, and those that do not."""
+    """The words that prevent a "supported" answer, and those that do not."""
 
     words: tuple[str, ...]
     passed_over: tuple[str, ...]
 
 
 class _Care(Enum):
-    """Which unrecognised words of a sentence count; never those of daily life."""
+    """Which unrecognised words of a sentence count; everyday words never do."""
 
     NONE = auto()
     RELEVANT = auto()

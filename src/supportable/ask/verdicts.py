@@ -1,4 +1,4 @@
-"""A question as it was read -> the engine's answer for the facts in it. `reply` decides whether that answer is shown."""
+"""Runs the engine on a parsed question. `reply` decides whether that answer is shown."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from supportable.verdict.issuers import of_issuers
 from supportable.verdict.judge import Judgement
 
 ASIDE_MAX = 50
-"""So many characters of a part that was left out stand in a headline."""
+"""The maximum length at which an ignored part of the question is quoted."""
 
 _IDENTITY = tuple(question.field for question in IDENTITY)
 _ADDRESSED = lazy_pattern(
@@ -90,7 +90,7 @@ def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
 
 
 def _with_reason(answer: Answer, system: System, engine: Engine) -> Answer:
-    """Return an open answer with the rule that waits for its first question: that rule is often all that the asker wants to know."""
+    """Add to an open answer the rule behind its first question, which is often all that the user wants to know."""
     if answer.status != OPEN or answer.findings or answer.not_understood or not answer.questions:
         return answer
     field = answer.questions[0].fields[0]

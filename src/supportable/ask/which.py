@@ -1,4 +1,4 @@
-"""`Which SQL Server runs on Windows Server 2025?` -> the releases that the vendors' tables list there, and those that they rule out."""
+"""Answers "Which SQL Server runs on Windows Server 2025?" with the releases that vendors' tables list or rule out."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def product_on_system() -> Needed:
 
 
 def which(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
-    """Return the releases that go together with what was named."""
+    """Return the releases that are compatible with the one named."""
     product = deployment.values.get("workload.product")
     nodes = deployment.listing("nodes").items
     system = next((one.values["nodes.os.release"] for one in nodes if "nodes.os.release" in one.values), None)
@@ -66,7 +66,7 @@ def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
 
 
 def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> Judged | None:
-    """Return the clause that says whether the pair goes together, by what is ordinary; one that rules it out before one that lists it."""
+    """Return the clause that decides, with defaults, whether the pair is compatible; an exclusion takes precedence."""
     ground = _ground(deployment, packs)
     ruled_out = [one for one in ground.run(deployment) if one.code == FALSE and can_answer(product_on_system(), one.clause, one.pack)]
     if ruled_out:

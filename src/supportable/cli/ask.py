@@ -1,4 +1,4 @@
-"""`supportable ask`: a question in a person's words, and its answer."""
+"""`supportable ask`: answers a question in plain words."""
 
 from __future__ import annotations
 
@@ -130,7 +130,7 @@ def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
 
 
 def _keep(judgement: Judgement, file: Path) -> None:
-    """Write what was understood into a new file."""
+    """Save the recognised facts to a new file."""
     from supportable.ask.start_file import asked_in_a_file, start_file
     from supportable.cli.interview import name_of_file
     from supportable.files.save import save_text
@@ -140,7 +140,7 @@ def _keep(judgement: Judgement, file: Path) -> None:
 
 
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
-    """Ask one question after the other, where somebody sits at a terminal; return what it came to, and the file that keeps it."""
+    """Ask questions one at a time at a terminal; return the result and the file that stores the answers."""
     if not (sys.stdin.isatty() and sys.stdout.isatty()):
         raise UsageError("no question given", None, 'add the question: supportable ask "RHEL 9 HA cluster on VMware"')
     from supportable.advisor import Advisor
@@ -161,7 +161,7 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
 
 
 def _place(named: str | None) -> Path:
-    """Return the file to keep answers in: the one named, else `cluster.yaml`, or where that is of something else, the next free name."""
+    """Return the file for the answers: the one named, `cluster.yaml`, or the next free name if the user declines to resume that."""
     from supportable.cli.interview import free_name
 
     file = Path(named or "cluster.yaml")

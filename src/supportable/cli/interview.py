@@ -1,7 +1,7 @@
-"""`supportable ask` without words: one question after the other, the answer so far after each, and a deployment file that keeps it all.
+"""The interactive mode of `supportable ask`: one question at a time, with the status shown after each answer.
 
-In: an advisor, a file, and ways to say and to hear. Out: the last advice. The file is written after each answer, so whoever leaves goes on
-where it was; one that was there before is edited in place, and what "nobody knows" is asked again another time.
+The deployment file is saved after each answer, so a session can be resumed. An existing file is edited in place. Questions answered with
+"don't know" are asked again in the next session.
 """
 
 from __future__ import annotations
@@ -25,10 +25,10 @@ from supportable.pages.words import filled, printable
 from supportable.plan.rewrite.rewriting import ADDED, Change, rewritten
 
 Given = list[dict[str, Value | None]]
-"""What was answered, one entry a question, so that the last can be taken back."""
+"""The answers so far, one entry per question, so that the last can be undone."""
 
 SHOWN_MAX = 21
-"""So many choices are listed; every other name is understood all the same."""
+"""The maximum number of choices listed; other names are still recognised."""
 HOW = (
     "Answer by number or in your own words. Enter: don't know; `why`: why it matters; `back`: undo the last answer; `stop`: continue later."
 )
@@ -36,7 +36,7 @@ STOP, BACK = ("stop", "quit", "exit", "q"), ("back", "b")
 
 
 class Dialogue:
-    """One question after the other; `advise` answers for the answers so far, `say` prints a text, `hear` asks for a line."""
+    """Asks questions one at a time. `advise` computes the advice for the answers so far, `say` prints, and `hear` reads a line."""
 
     def __init__(self, advise: Callable[[Answers], Advice], *, say: Callable[[str], None], hear: Callable[[str], str]) -> None:
         self.advise, self.say, self.hear = advise, say, hear
@@ -44,7 +44,7 @@ class Dialogue:
         self.asked: list[NextQuestion] = []
 
     def run(self, width: int) -> Advice:
-        """Ask until nothing matters any more, or somebody leaves; return the advice that it came to."""
+        """Ask until no question remains or the user stops; return the final advice."""
         advice = self.advise({})
         if advice.question is not None:
             self.say("\n".join(filled(HOW, width)) + "\n")
@@ -62,7 +62,7 @@ class Dialogue:
         return {field: value for one in self.given for field, value in one.items()}
 
     def _ask(self, question: NextQuestion, width: int) -> bool:
-        """Ask until there is an answer; return `False` where somebody leaves."""
+        """Repeat a question until it is answered; return `False` if the user stops."""
         self.say("\n" + "\n".join([*filled(question.text, width, 0, 2), *listed(question, width)]) + "\n")
         if question.how:
             self.say("\n".join(filled(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
@@ -94,11 +94,11 @@ class Dialogue:
             return True
 
     def _keep(self, advice: Advice) -> None:
-        """Keep nothing: a dialogue has no file."""
+        """Do nothing: a plain dialogue has no file to save to."""
 
 
 class Interview(Dialogue):
-    """A dialogue about one file, which keeps it; `advise` answers for the facts of the file and the answers."""
+    """A dialogue that saves its answers to a file; `advise` takes the file's facts and the answers."""
 
     def __init__(
         self,
@@ -170,7 +170,7 @@ def _chosen(question: NextQuestion, said: str) -> str:
 
 
 def _understood(question: NextQuestion, said: str, answer: Mapping[str, Value | None]) -> str:
-    """Return what an answer was taken for, where it does not say so itself."""
+    """Return how an answer was interpreted, unless that is obvious."""
     texts = [one.text for one in question.choices]
     if _chosen(question, said) in texts:
         return _chosen(question, said) if said not in texts else ""
@@ -178,10 +178,10 @@ def _understood(question: NextQuestion, said: str, answer: Mapping[str, Value | 
 
 
 def free_name(file: Path) -> Path:
-    """Return a name beside this one that no file has."""
+    """Return a numbered variant of a file name that does not exist yet."""
     return next(one for number in count(2) for one in [file.with_stem(f"{file.stem}-{number}")] if not one.exists())
 
 
 def name_of_file(file: Path) -> str:
-    """Return what a deployment is called that is kept in a file."""
+    """Derive a deployment's name from its file name."""
     return file.stem.replace("-", " ").replace("_", " ") if file.stem != "cluster" else "my cluster"

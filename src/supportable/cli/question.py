@@ -1,4 +1,4 @@
-"""`--document`, `--pack`, `--as-of` and `--known`, and the `Question` that they ask."""
+"""The shared options `--document`, `--pack`, `--as-of` and `--known`, and the `Question` built from them."""
 
 from __future__ import annotations
 
@@ -64,9 +64,9 @@ def question_of(options: argparse.Namespace, *, known_words: Sequence[str] = ())
 
 
 def packs_of(options: argparse.Namespace) -> tuple[Path | str, ...]:
-    """Return the packs beside those that ship: those that `policy update` brought, and those that `--pack` names.
+    """Return the additional packs: those installed by `policy update` and those named by `--pack`.
 
-    Their vocabularies are added now, before any evidence is read.
+    Their vocabularies are loaded now, before any evidence is read.
     """
     from supportable.policy.updates import updated_packs, updates_folder
     from supportable.policy.vocabularies import load_vocabularies
@@ -77,7 +77,7 @@ def packs_of(options: argparse.Namespace) -> tuple[Path | str, ...]:
 
 
 def packs_today() -> list[Pack]:
-    """Return the packs that every command has, by what is in force today."""
+    """Return the default packs with the rules in effect today."""
     from supportable.files.cache import cache_folder
     from supportable.policy.load import compiled_packs
 

@@ -1,7 +1,6 @@
-"""A judgement that somebody holds to be wrong -> a file for the project: the facts and the answer, without names.
+"""Writes an anonymised report of a wrong answer: a runnable deployment file with the answer in comments.
 
-In: a judgement. Out: a deployment file with the answer as comments, so that whoever gets it can run it. What one would get wrong: the
-answer speaks of machines by name, so it is made anew from the facts without names, and not cleaned.
+The answer mentions machine names, so it is recomputed from the anonymised facts instead of being filtered.
 """
 
 from __future__ import annotations

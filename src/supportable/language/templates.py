@@ -9,7 +9,7 @@ from supportable.facts.patterns import lazy_pattern
 from supportable.language.tokens import COMMA, stem_of, tokens_of
 
 Part = tuple[str, Any]
-"""A kind, and what goes with it. Parts are plain tuples, because thousands of them are read from the cache."""
+"""A kind and its content. Parts are plain tuples, because thousands of them are read from the cache."""
 Template = tuple[Part, ...]
 
 WORD, EXACT, CHOICE, GAP, SLOT, BESIDE, NOT_BEFORE = "word", "exact", "choice", "gap", "slot", "beside", "not-before"
@@ -111,7 +111,7 @@ def first_words(template: Template) -> set[str] | None:
 
 
 def keys_of(template: Template) -> frozenset[str] | None:
-    """Return stems of which a text must have one to match, as rare ones as there are; `None` where it need have none."""
+    """Return the rarest set of stems of which a matching text must contain one; `None` if there is no such set."""
     found = [keys for part in template if (keys := _keys(part))]
     return max(found, key=lambda keys: min(map(len, keys)) - len(keys) / 4, default=None)
 

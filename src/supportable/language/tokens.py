@@ -1,6 +1,6 @@
-"""A text -> the tokens over which phrases are matched.
+"""Splits a text into the tokens that phrases are matched against.
 
-Letter case, hyphens, articles, endings and British or American spelling do not count, and a number is the same in digits and in words.
+Letter case, hyphens, articles, word endings and British or American spelling are ignored, and numbers match in digits or words.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ _TOKEN = re.compile(
 
 
 class Token(NamedTuple):
-    """A word, number or sign: as it is compared, as it is written in small letters, and its place in the text."""
+    """A word, number or sign: its stem, its lower-case text, and its offsets."""
 
     stem: str
     text: str
@@ -43,7 +43,7 @@ class Token(NamedTuple):
 
     @property
     def number(self) -> float | None:
-        """The number that it is, if any."""
+        """Its numeric value, if any."""
         return float(self.stem) if self.stem[0].isdigit() and len(self.stem) < 13 and self.stem.replace(".", "", 1).isdecimal() else None
 
     @property
@@ -53,7 +53,7 @@ class Token(NamedTuple):
 
     @property
     def ordinal(self) -> int | None:
-        """The place in an order that it names, if any."""
+        """Its value as an ordinal number, if any."""
         return int(self.stem[:-2]) if self.stem.endswith("th") and self.stem[:-2].isdecimal() else None
 
 
@@ -84,7 +84,7 @@ def _tokens(match: re.Match[str]) -> Iterator[Token]:
 
 
 def stem_of(word: str) -> str:
-    """Return what a word in small letters is compared by."""
+    """Return the stem of a lower-case word."""
     if word[0].isdigit():
         return f"{word[:-2]}th" if word[-1].isalpha() else word.replace(",", "")
     if word in NUMBERS or word in _ORDINALS:

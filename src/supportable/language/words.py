@@ -34,12 +34,12 @@ def is_part(word: str) -> bool:
 
 
 def is_everyday(words: str) -> bool:
-    """Return whether these are words of daily life, which name nothing that a system has or does."""
+    """Return whether these are everyday words, which name nothing that a system has or does."""
     return all(is_plain(word) or not word_list("everyday").isdisjoint(forms_of(word)) for word in re.split("[ /-]", words))
 
 
 def forms_of(word: str) -> tuple[str, ...]:
-    """Return a word in small letters, and what it may be a form of."""
+    """Return a word in lower case, and its possible base forms."""
     bare = _APOSTROPHE.sub("", word.casefold())
     stem = _ENDING.sub("", bare)
     if stem == bare or len(stem) < 2:

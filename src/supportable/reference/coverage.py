@@ -14,7 +14,7 @@ from supportable.search.scope import PRODUCT, RELEASE, SYSTEM, is_specific
 
 
 class Subject(NamedTuple):
-    """One pack: how many of its rules count, from how many documents, the years of those that are not `undated`, the last reading."""
+    """One pack: its number of relevant rules and documents, the years of the dated documents, and the latest retrieval date."""
 
     issuer: str
     subject: str
@@ -26,7 +26,7 @@ class Subject(NamedTuple):
 
 
 class Coverage(NamedTuple):
-    """The subjects, those with most rules first; the releases that their rules name; and the documents that were looked for in vain."""
+    """The subjects, those with the most rules first; the releases that their rules name; and the documents that were not found."""
 
     subjects: tuple[Subject, ...]
     releases: str

@@ -1,4 +1,4 @@
-"""Words -> the fields and topics that can express them, best first, each with an example."""
+"""Finds the fields and topics that can express some words, best first, each with an example."""
 
 from __future__ import annotations
 
@@ -20,8 +20,9 @@ from supportable.search.query import word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 
 RECOGNISED, IN_A_RULE, UNREAD = 1.5, 0.6, 0.5
-"""Beside 1 for the best match by words: a phrase of the packs gives the field; the closest rule reads it. A factor for a field that no
-rule of the product reads."""
+"""Bonuses relative to 1 for the best keyword match: a phrase sets the field; the closest rule reads it. The last is a factor for a field
+that none of the product's rules reads.
+"""
 
 _SAMPLES: Mapping[str, object] = {"boolean": True, "integer": 2, "version": "1.0", "date": "2026-01-31", "text": "TEXT"}
 

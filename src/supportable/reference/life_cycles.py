@@ -1,7 +1,7 @@
-"""The packs of life cycles -> one table a product, a row a release: out since, supported until, what can be bought, and its state on a day.
+"""Builds one life-cycle table per product, with each release's dates, paid extensions and status.
 
-What a table of a pack means follows from the clause that reads it: a requirement's table has ends of support, that of a statement with an
-`offer` what is on sale, and that of a statement which answers "unreleased" the days before a release. No product is named here.
+The clause that reads a pack's table determines its meaning: a requirement's table holds end-of-support dates, that of a statement with an
+`offer` holds paid extensions, and that of a statement answering "unreleased" holds the period before a release.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _ALWAYS_SHOWN = 5
 
 
 class Period(NamedTuple):
-    """What follows regular support: its name, its last day (`None` where none is announced), and whether it must be bought."""
+    """A period after regular support: its name, its last date (`None` if not announced), and whether it must be bought."""
 
     name: str
     until: str | None
@@ -50,7 +50,7 @@ class Release(NamedTuple):
     version: str = ""
 
     def state(self, day: str) -> tuple[str, str]:
-        """Return how it stands on a day, and the name of the period that it is in after regular support."""
+        """Return the status on a date, and the name of the current period if regular support has ended."""
         if self.out_since and day < self.out_since:
             return NOT_OUT, ""
         if day <= (self.until or _NEVER):
@@ -71,15 +71,15 @@ class LifeCycle(NamedTuple):
 
     @property
     def has_days_out(self) -> bool:
-        """Whether it is known of any release when it came out."""
+        """Whether any release date is known."""
         return any(release.out_since for release in self.releases)
 
     def periods(self, bought: bool) -> list[str]:
-        """Return the names of what can be bought after regular support, or of what follows it by itself."""
+        """Return the names of the paid periods after regular support, or of the free ones."""
         return list(dict.fromkeys(period.name for release in self.releases for period in release.periods if period.bought == bought))
 
     def split(self, day: str) -> tuple[list[Release], list[Release]]:
-        """Return the releases that matter on a day, which are the newest few and all that have an end ahead; and the older ones."""
+        """Split the releases into the relevant ones on a date (the newest few and all with a future end) and the older ones."""
         ahead = [
             any(last >= day for last in (release.until or _NEVER, *(period.until or "" for period in release.periods)))
             for release in self.releases
@@ -89,7 +89,7 @@ class LifeCycle(NamedTuple):
 
 
 class _End(NamedTuple):
-    """A row of ends of support: whose it is, what is left after it, and the clause that says so."""
+    """One end-of-support row: its release, the tier that remains afterwards, and its clause."""
 
     product: str
     name: str
@@ -127,12 +127,12 @@ def _of_pack(pack: Pack) -> Iterator[LifeCycle]:
 
 
 def is_current(row: Row) -> bool:
-    """Whether a row still counts: one that was withdrawn is kept only to judge the past."""
+    """Return whether a row still counts; a withdrawn row is kept only for checks of past dates."""
     return not row.dates.withdrawn
 
 
 def table_roles(pack: Pack) -> dict[str, tuple[str, str]]:
-    """Return what it means that a table of a life cycle lists a release (supported, not out, on sale), with the name of what is sold."""
+    """Return the meaning of each life-cycle table (supported, not released, paid), with the name of its offer."""
     roles: dict[str, tuple[str, str]] = {}
     for clause in pack.clauses if pack.life_cycle else ():
         if UNRELEASED in clause.answers or clause.offer is not None:

@@ -22,10 +22,10 @@ from supportable.verdict.words import CONFIDENCE_WORDS
 
 
 class RuleDetails(NamedTuple):
-    """A rule with all that is needed to cite it. `rule.rows` are the rows of its tables, those in force first.
+    """A rule with everything needed to cite it. `rule.rows` are the rows of its tables, those in effect first.
 
-    `read` says how well the source was read, `retrieved` when. `applies` and `requires` are its conditions in words;
-    `leaves` is the support that is left where it fails. `topics` say what it makes of each topic.
+    `read` says how much of the source was read, and `retrieved` when. `applies` and `requires` are its conditions in words, `leaves` is the
+    support that remains if it fails, and `topics` are its rulings on topics.
     """
 
     rule: Rule

@@ -1,4 +1,4 @@
-"""All rules of all dates by id, and the products that a few words name."""
+"""A catalogue of all rules of all dates by id, and the lookup of products by name."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def shelf_of(packs: Sequence[Pack], index: Index) -> Shelf:
 
 
 class Product(NamedTuple):
-    """The `values` that some words may mean, by field: a name without a release stands for every release. Or else a vendor."""
+    """A vendor, or the `values` by field that a product name may mean; a name without a release stands for every release."""
 
     values: Mapping[str, tuple[Value, ...]]
     issuer: str = ""

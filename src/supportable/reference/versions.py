@@ -26,10 +26,10 @@ _UNLISTED = {FALSE: "ruled out", UNKNOWN: "the document does not say"}
 
 
 class VersionRule(NamedTuple):
-    """A rule about releases; `rule.rows` are the rows about those that were named.
+    """A rule about releases; `rule.rows` are the rows for the named ones.
 
-    `met` is whether these releases meet its condition on the day, `None` where that takes more facts. `unlisted` says what its table
-    makes of a combination that no row has, where that is the case; the rows are then those of each product alone.
+    `met` is whether these releases meet its condition on the date, or `None` if more facts are needed. If no row has the combination,
+    `unlisted` says what the table makes of that, and the rows are those of each product alone.
     """
 
     rule: Rule
@@ -38,14 +38,14 @@ class VersionRule(NamedTuple):
 
 
 class Versions(NamedTuple):
-    """When support for the named releases ends, and what they go together with."""
+    """When support for the named releases ends, and what they are compatible with."""
 
     life_cycle: tuple[VersionRule, ...]
     compatibility: tuple[VersionRule, ...]
 
 
 def versions_of(products: Sequence[Product], shelf: Shelf, packs: Iterable[Compiled], question: Question) -> Versions:
-    """Return the rules in force about the releases of one product, or about two together; `packs` are those of the day."""
+    """Return the rules in effect on the releases of one product, or on two together; `packs` are compiled for the date."""
     if not all(product.values for product in products):
         raise UsageError("versions are looked up for a product, not for a vendor", None, "`supportable policy show` lists its subjects")
     facts = _deployment(products)
@@ -118,7 +118,7 @@ def _version_rule(shelved: Shelved, products: Sequence[Product], question: Quest
 
 
 def _dates_them(matrix: Matrix, named: set[str]) -> bool:
-    """Whether a table of a life cycle has no other product's releases: the policy for an application has its system's, too."""
+    """Return whether a life-cycle table is for the named products: an application's policy may also date its operating system."""
     groups = {column.rpartition(".")[0] for column in matrix.columns if _is_release(column)}
     return not groups or any(field.rpartition(".")[0] in groups for field in named)
 

@@ -1,1 +1,1 @@
-"""The output formats of a judgement: its answer and its strict verdicts. One file a format."""
+"""The output formats for a judgement's answer and strict verdicts, one module per format."""

@@ -1,6 +1,6 @@
-"""The answer of a judgement -> what SARIF and JUnit report of it: its findings, and what leaves it open.
+"""The alerts that SARIF and JUnit report for an answer: its problems and whatever leaves it undecided.
 
-An answer that is not a yes has at least one alert, and a yes has none.
+A "supported" answer has no alerts, and every other answer has at least one.
 """
 
 from __future__ import annotations
@@ -19,14 +19,14 @@ OWN_RULES = {
     NOT_COVERED: "No known document answers a question about this deployment.",
     NO_ANSWER: "The input is not enough for an answer.",
 }
-"""The rules of alerts that no clause stands behind."""
+"""The rules for alerts that do not come from a clause."""
 
 NO_FACT = "Nothing to check: no facts were found"
 _LEVELS = {NOT_SUPPORTED: "unsupported", LIMITED: "limited"}
 
 
 class Alert(NamedTuple):
-    """One thing to act on. `level` is what a failure leaves, empty where that is open; `about` tells alerts of one rule apart."""
+    """One thing to act on. `level` is the remaining support level, empty if undecided; `about` distinguishes alerts of one rule."""
 
     rule: str
     text: str
@@ -38,7 +38,7 @@ class Alert(NamedTuple):
 
 
 def is_answered(judgement: Judgement) -> bool:
-    """Return whether there is an answer to report; there is none where only some documents were asked."""
+    """Return whether there is an answer to report; a check of selected documents has none."""
     return judgement.answer is not None or judgement.empty
 
 
@@ -60,14 +60,14 @@ def of_involved(judgement: Judgement) -> Judgement:
 
 
 def default_standing(judgement: Judgement) -> str:
-    """Return how an answer stands where nobody named a level: `met` for a yes, whatever it assumes."""
+    """Return the result if no level is required: `met` for any "supported" answer, regardless of assumptions."""
     if judgement.answer is None:
         return "nothing"
     return {SUPPORTED: "met", LIMITED: "not met", NOT_SUPPORTED: "not met"}.get(judgement.answer.status, "undecided")
 
 
 def unaccepted(judgement: Judgement, standing: str) -> str:
-    """Return why a yes does not pass; nothing for any other answer."""
+    """Explain why a "supported" answer does not pass; empty for any other answer."""
     if judgement.answer is None or judgement.answer.status != SUPPORTED or standing != "undecided":
         return ""
     assumed = "; ".join(dict.fromkeys(entry.text for entry in judgement.answer.assumed))

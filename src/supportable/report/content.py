@@ -1,7 +1,6 @@
-"""A judgement -> what a page says, in the order of the text report, as plain values that markdown and HTML only dress.
+"""The content of a detailed report as plain values, which the text, Markdown and HTML formats only lay out.
 
-In: a judgement. Out: `Report`; every text in it is printable (control characters escaped) and not yet escaped for any format.
-Facts of many nodes with the same value stand together: 64 nodes are one line with 64 places, not 64 lines.
+All texts have their control characters escaped, but are not yet escaped for any format. A fact that many nodes share is one line.
 """
 
 from __future__ import annotations
@@ -51,7 +50,7 @@ class FactSource(NamedTuple):
 
 
 class FactLine(NamedTuple):
-    """One field with one value, and every place that says so."""
+    """One field with one value, and all its sources."""
 
     name: str
     value: str
@@ -59,7 +58,7 @@ class FactLine(NamedTuple):
 
 
 class Gap(NamedTuple):
-    """One field that is missing, of which items, how to get it, and why it is unknown although somebody looked."""
+    """A missing field, the items that lack it, how to find it, and why the evidence did not settle it."""
 
     name: str
     items: tuple[str, ...]
@@ -68,12 +67,11 @@ class Gap(NamedTuple):
 
 
 class Reason(NamedTuple):
-    """One clause that decides, or could: the facts it rests on, or those it lacks.
+    """A clause that affects the verdict, or could, with the facts it used or lacks.
 
-    `says` is what is the matter where it fails, else the rule. `leaves` and `label` are the level and the grade that remain when it fails,
-    empty where it is met. `beside` are the rows of tables
-    that listed the deployment until a day that has passed, or that come nearest to it, in words. `against` are, of a clause of which
-    only whether it applies is unknown, the facts for which it does not hold then.
+    `says` is the problem if it fails, otherwise the rule. `leaves` and `label` are the level and tier that remain on failure, empty if it
+    is met. `beside` describes expired and nearly matching table rows. `against` are the facts that would fail a clause if it turns out to
+    apply.
     """
 
     facts: tuple[FactLine, ...]
@@ -90,7 +88,7 @@ class Reason(NamedTuple):
 
 
 class Waived(NamedTuple):
-    """One waiver: the clause, how it stands, and what its issuer wrote."""
+    """One waiver: the clause, its status, and the vendor's details."""
 
     clause: str
     state: str
@@ -115,7 +113,7 @@ class Said(NamedTuple):
 
 
 class Party(NamedTuple):
-    """Who acts, and what."""
+    """A party and its duties."""
 
     name: str
     acts: tuple[Said, ...]
@@ -155,13 +153,13 @@ class Text(NamedTuple):
 _ISO_DATE = re.compile(r"(?<![\w/.@-])(\d{4}-(?:0[1-9]|1[0-2])-\d\d)(Z|[+-]\d\d:\d\d)?(?![\w/-])")
 _LEFT_OPEN_MAX = 3
 TELLING_MAX = 2
-"""How many facts stand first because they tell whether documents apply."""
+"""How many facts that determine whether documents apply are listed first."""
 
 
 class IssuerReport(NamedTuple):
-    """What one issuer says; `applies` is false while it is not sure that it says anything.
+    """One vendor's part of the report; `applies` is false until one of its rules certainly applies.
 
-    `tone` is full, limited, unsupported, open or silent; `worst` and `best` are empty where it is silent.
+    `tone` is full, limited, unsupported, open or silent; `worst` and `best` are empty if it is silent.
     """
 
     issuer: str
@@ -189,7 +187,7 @@ class IssuerReport(NamedTuple):
 
 
 class Report(NamedTuple):
-    """What a page says; `silent` are the files that were read and hold no fact."""
+    """The content of a report; `silent` are the files that were read but held no facts."""
 
     deployment: str
     as_of: str
@@ -205,16 +203,16 @@ class Report(NamedTuple):
     """Whether nothing at all is known of the deployment."""
     answer: Answer | None = None
     others: tuple[str, ...] = ()
-    """Issuers that are not involved, by name; where there is an answer, no more is said of them."""
+    """The names of the vendors that are not involved."""
     day: str = ""
-    """The day judged for, in words; with the other one where they differ."""
+    """The date of the check in words, with the publication cut-off if that differs."""
 
 
 def outline(judgement: Judgement, every_clause: bool = True) -> Report:
-    """Return what a page about `judgement` says.
+    """Return the content of the report for a judgement.
 
-    Without `every_clause`, `rows` and `documents` stay empty, and `because` too unless no issuer says anything: closed packs stay closed.
-    There are no opinions about a deployment of which nothing is known.
+    Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `because` unless no vendor applies. A
+    deployment without facts has no vendor sections.
     """
     involved = [one for one in judgement.verdicts if judgement.answer is None or one.issuer in judgement.answer.involved]
     every_because = every_clause or not any(verdict.applies for verdict in involved)
@@ -267,7 +265,7 @@ def _waived(standing: WaiverStatus, judgement: Judgement) -> Waived:
 
 
 def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding: bool) -> IssuerReport:
-    """Return what one issuer says; the smallest set of facts is looked for only where no answer asks better questions."""
+    """Return one vendor's section. The deciding facts are searched for only if there is no answer, which asks better questions."""
     return IssuerReport(
         issuer=printable(issuer_name(verdict.issuer)),
         answer=standing_in_words(verdict),
@@ -306,7 +304,7 @@ def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding
 
 
 def tone_of(verdict: Verdict) -> str:
-    """Return the name of the colour of a verdict: its level, `open` while it is undecided, `silent` where nothing is said."""
+    """Return the colour name for a verdict: its level, `open` if undecided, or `silent` if no rule applies."""
     if not verdict.applies:
         return "silent"
     return verdict.level.word if verdict.level is not None else "open"
@@ -336,7 +334,7 @@ def _reason(finding: Finding, can_fail: bool) -> Reason:
 
 
 def against(finding: Finding) -> tuple[FactLine, ...]:
-    """Return the facts for which a clause that may apply does not hold if it does; none where it fails whatever is known."""
+    """Return the facts that would fail a clause if it applies; empty for an unconditional prohibition."""
     if finding.error or finding.clause.requires is None:
         return ()
     requires = finding.explainer.evaluate(finding.clause.requires)
@@ -346,16 +344,16 @@ def against(finding: Finding) -> tuple[FactLine, ...]:
 
 
 def _because(verdict: Verdict) -> tuple[FactLine, ...]:
-    """The facts for which no requirement applies."""
+    """Return the facts that keep every requirement from applying."""
     if verdict.applies:
         return ()
     return fact_lines(dict.fromkeys(read for finding in verdict.findings if finding.clause.kind == "requirement" for read in finding.facts))
 
 
 def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
-    """The facts that decide, those first for which most requirements wait.
+    """Return the deciding facts, starting with those that most requirements need.
 
-    Where no requirement surely applies, those stand first that tell whether they do, then those on which the lowest grade hangs.
+    If no requirement certainly applies, the facts that determine this come first, followed by those with the lowest tier at stake.
     """
     found = gaps(Read(field, item, Unknown("")) for field, item in verdict.deciding.slots)
     waiting = Counter(name for finding in verdict.open for name in {read.field for read in finding.missing})
@@ -406,7 +404,7 @@ def _document(document: Document) -> Text:
 
 
 def outcome_words(finding: Finding) -> str:
-    """Return how a finding came out, in words that fit its kind."""
+    """Describe a finding's outcome in words that suit its kind of clause."""
     judged = finding.clause.kind in ("requirement", "recommendation")
     if finding.harmless:
         return "not checked, cannot fail"
@@ -437,7 +435,7 @@ def deciding_sentence(verdict: Verdict) -> str:
 
 
 def subject_of(finding: Finding) -> str:
-    """Return the rule of a finding; of a failed one about a topic what is wrong, since the clause that it is part of says more."""
+    """Return a finding's rule text; for a failed topic rule the problem instead, because its parent clause covers more."""
     failed_topic = finding.clause.part_of and finding.outcome == "false"
     return matter_of(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
 

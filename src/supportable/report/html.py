@@ -1,7 +1,4 @@
-"""A judgement -> one HTML page that stands alone: no script, no address it fetches from, readable on a phone and on paper.
-
-In: a judgement. Out: the page, by the template and the rules of `pages`.
-"""
+"""Renders a judgement as a self-contained HTML page, without scripts or external resources, for screen and print."""
 
 from __future__ import annotations
 
@@ -22,11 +19,11 @@ from supportable.verdict.words import LEVELS_IN_WORDS
 _SCALE = tuple(level.word for level in sorted(Level))
 _LEFT, _STEP = 42, 108
 FEW = 6
-"""More places than this fold into a `<details>`."""
+"""Longer lists of locations are collapsed into a `<details>` element."""
 
 
 def render(judgement: Judgement, full: bool = False) -> str:
-    """Return the page; without `full` what stands behind the answer is folded, and left out on paper."""
+    """Return the page; without `full` the details are collapsed, and omitted in print."""
     servers = servers_of(judgement.deployment) if judgement.answer is not None else None
     return page(
         "report/page.html.jinja",
@@ -45,7 +42,7 @@ def render(judgement: Judgement, full: bool = False) -> str:
 
 
 class Tick(NamedTuple):
-    """One level on the drawn scale: its word, where it stands, and whether it lies within the range."""
+    """One level on the drawn scale: its name, its position, and whether it lies within the range."""
 
     word: str
     x: int

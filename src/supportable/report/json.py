@@ -1,4 +1,4 @@
-"""A judgement -> JSON, schema `supportable/verdict/1` (`schemas/verdict.json`); the same judgement gives the same bytes."""
+"""Renders a judgement as JSON (`supportable/verdict/1`, see `schema.json`). The output is deterministic."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ def _levels_of(verdict: Verdict) -> dict[str, Any]:
 
 
 def _is_asked(verdict: Verdict, judgement: Judgement) -> bool:
-    """Whether anybody wants to know what decides a verdict: not of an issuer whose product is not known to run there."""
+    """Return whether to search for a verdict's deciding facts; vendors that are not involved are skipped."""
     return judgement.answer is None or verdict.issuer in judgement.answer.involved
 
 

@@ -1,8 +1,8 @@
-"""A judgement -> JUnit XML as CI systems read it: the answer as the first case, then its findings by issuer.
+"""Renders a judgement as JUnit XML: the answer is the first test case, followed by the findings of each vendor.
 
-A case fails only where the exit code is not 0, and then the first one does. With `full`, or where only some documents were asked, each
-requirement and recommendation is a case. JUnit has no word for "unknown": what is open is a failure of type `unknown`, because nothing
-may pass unchecked. There is no time stamp: same input, same bytes.
+A case fails only if the exit code is not 0, and then the first case always does. With `full`, or for selected documents, each requirement
+and recommendation is a case. JUnit has no "unknown" result, so an undecided rule is a failure of type `unknown`. There is no timestamp, so
+the output is deterministic.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from supportable.verdict.words import answer_for_programs, cited, named, not_jud
 
 
 class Result(NamedTuple):
-    """What a case holds beside its name: `tag` is failure, error, skipped, or empty for a case that passes."""
+    """The result of a test case: `tag` is failure, error, skipped, or empty for a pass."""
 
     tag: str
     kind: str
@@ -31,7 +31,7 @@ class Result(NamedTuple):
 
 
 def render(judgement: Judgement, full: bool = False, standing: str = "") -> str:
-    """Return the XML document; `standing` is what the exit code says (`checking.stands`)."""
+    """Return the XML document; `standing` is the result behind the exit code."""
     root = ElementTree.Element("testsuites", {"name": _clean(f"supportable: {judgement.deployment.name}")})
     if is_answered(judgement) and not full:
         suites = list(_suites_of_answer(judgement, standing or default_standing(judgement)))
@@ -70,7 +70,7 @@ def _alert_case(alert: Alert, standing: str) -> ElementTree.Element:
 
 
 def _fine_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
-    """Yield what the answer names as in order, and what was waived."""
+    """Yield a case for each passed or waived check."""
     failed = {problem.clause for problem in answer.findings}
     fine = {entry.clause: entry for entry in answer.fine if entry.issuer == verdict.issuer and entry.clause not in failed}
     for finding in verdict.opened_findings if fine else ():

@@ -1,7 +1,6 @@
-"""A judgement -> GitHub Markdown: what the text report says, in the same order, for an issue, a merge request or a wiki.
+"""Renders a judgement as GitHub Markdown, with the same content and order as the text report.
 
-In: a judgement. Out: Markdown whose words cannot become markup: prose is escaped, and whatever evidence says stands in code
-spans, where GitHub makes neither links nor mentions nor issue references of it.
+Prose is escaped, and text from evidence goes into code spans, where GitHub creates no links, mentions or issue references.
 """
 
 from __future__ import annotations
@@ -46,7 +45,7 @@ def render(judgement: Judgement) -> str:
 
 
 def prose(text: str) -> str:
-    """Return words as Markdown that shows exactly them; what stands between backticks becomes a code span.
+    """Escape a text for Markdown; anything between backticks becomes a code span.
 
     >>> prose("a <b> of `x|y`, see https://example.org")
     'a \\\\<b\\\\> of `x|y`, see `https://example.org`'
@@ -84,7 +83,7 @@ def code(text: str) -> str:
 
 
 def _cell(markdown: str) -> str:
-    """Return Markdown for a table cell, where a pipe is taken for a border even inside a code span."""
+    """Escape Markdown for a table cell, where a pipe ends the cell even inside a code span."""
     return markdown.replace("|", "\\|")
 
 
@@ -117,7 +116,7 @@ def _found_rules(answer: Answer) -> Iterator[str]:
 
 
 def _headed(answer: Answer) -> Iterator[str]:
-    """Yield the answer: the headline, then what is wrong, what is open and what was taken for ordinary."""
+    """Yield the answer: headline, problems, questions, passed checks and assumptions."""
     yield f"**{prose(printable(answer.headline))}**"
     yield ""
     yield from (line for detail in answer.details for line in (prose(printable(detail)), ""))

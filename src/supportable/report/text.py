@@ -1,4 +1,4 @@
-"""A judgement -> all of it as text for a terminal of any width: the answer, then by issuer what failed, what is open, who does what."""
+"""Renders the detailed text report: the answer, then each vendor's failures, unchecked rules and responsibilities."""
 
 from __future__ import annotations
 
@@ -48,18 +48,18 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
 
 
 def _shown(page: Report) -> tuple[IssuerReport, ...]:
-    """Return the issuers that say something; all of them where none does."""
+    """Return the vendors whose rules may apply, or all vendors if there are none."""
     return tuple(one for one in page.opinions if one.tone != "silent") or page.opinions
 
 
 def _sure(page: Report) -> tuple[IssuerReport, ...]:
-    """Return the issuers whose advice and duties are shown: of several, those that surely have a say."""
+    """Return the vendors whose advice and duties are shown: of several, only those whose rules certainly apply."""
     shown = _shown(page)
     return shown if len(shown) == 1 else tuple(one for one in shown if one.applies)
 
 
 def _silent(page: Report) -> tuple[IssuerReport, ...]:
-    """Return the issuers that are told in one line."""
+    """Return the vendors that are only listed by name."""
     shown = _shown(page)
     return tuple(one for one in page.opinions if one not in shown)
 
@@ -108,7 +108,7 @@ def _why(opinion: IssuerReport, width: int) -> Iterator[str]:
 
 
 def _left(reason: Reason) -> str:
-    """Return what a requirement that fails leaves, with the issuer's own words for it."""
+    """Return the level that remains after a failure, with the vendor's wording for it."""
     return f"{LEVELS_IN_WORDS[reason.leaves]} ({reason.label})"
 
 
@@ -172,7 +172,7 @@ def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
 
 
 def _against(reasons: list[Reason], width: int) -> Iterator[str]:
-    """Yield those that do not hold as things are, should they apply: what is known already speaks against support."""
+    """Yield the rules that known facts would fail if the rules turn out to apply."""
     if not reasons:
         return
     yield from filled("these would fail if they apply:" if len(reasons) > 1 else "this one would fail if it applies:", width, 2, 4)

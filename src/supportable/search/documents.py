@@ -1,6 +1,6 @@
-"""How a text names a document: by its number, its id, its address or its whole title.
+"""Recognises a document that a text names by number, id, address or full title.
 
-Each of these is reduced to a key. A text names a document where one of the text's keys is one of the document's.
+Each of these is reduced to a key, and a text names a document if they share a key.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from supportable.policy.clauses import Document
 from supportable.search.query import words_of
 
 TITLE_WORDS = range(4, 17)
-"""A shorter title, such as a product's name, is too ordinary to name a document."""
+"""A shorter title, such as a product name, is too common to identify a document."""
 
 _NUMBER = re.compile(r"(?<![\d.])0*(\d{6,9})(?!\d)")
 _ADDRESS = re.compile(r"https?://(?:www\.)?([^\s#?<>)\]\"]*[^\s#?<>)\]\"/.,;])")

@@ -1,4 +1,4 @@
-"""Packs -> the entries of the search index: for each clause, the texts that are searched and what is shown of it."""
+"""Builds the search index's entries: for each clause, the texts to search and the data to display."""
 
 from __future__ import annotations
 
@@ -31,10 +31,10 @@ class TableRow(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """A rule as the index keeps it. `rule` lacks what depends on the query and the day.
+    """A rule as stored in the index. `rule` lacks the parts that depend on the query and the date.
 
-    `document` is the id of its source, `procedure` the headline for that source's support procedure. `dates.published` is the earliest
-    day on which the source can have been published. `overruled_from` is the same for a later document that prevails over it, if any.
+    `document` is the id of its source, and `procedure` the headline for that source's support procedure. `dates.published` is the source's
+    earliest possible publication date; `overruled_from` is the same for a later document that overrides it, if any.
     """
 
     rule: Rule
@@ -49,7 +49,7 @@ class Entry(NamedTuple):
 
 
 class Texts(NamedTuple):
-    """What is searched of a rule. `names` has one term for each value that the rule is about."""
+    """The searchable texts of a rule. `names` has one term for each value that the rule is about."""
 
     says: str
     asked: str

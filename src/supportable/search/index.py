@@ -34,11 +34,11 @@ WEIGHTS = {"says": 2.0, "asked": 2.0, "details": 1.0, "title": 1.0}
 """The BM25 weight of each column of `texts`. Names have a table of their own: a long table of releases must not make a rule long."""
 
 COMMON, COMMON_MIN = 0.35, 100
-"""A word is common where more than this share of the rules have it, and more than so many."""
+"""A word is common if more than this share of the rules, and more than this number, contain it."""
 
 _PACKAGE = Path(__file__).parents[1]
 _BUILT_FROM = tuple(_PACKAGE / name for name in ("search", "answer", "names", "evidence/names"))
-"""Beside the packs and their parser, these decide what the index holds."""
+"""Besides the packs and their parser, these folders determine the content of the index."""
 
 _SCHEMA = f"""
 CREATE TABLE rules (number INTEGER PRIMARY KEY, clause TEXT, document TEXT, entry BLOB, vector BLOB);
@@ -76,7 +76,7 @@ class Index:
         return dict(self._rows(_SCORES[table], match)) if match else {}
 
     def without_common(self, terms: Sequence[str]) -> list[str]:
-        """Return the terms but for those that so many rules have that they cost the most time and tell the least."""
+        """Remove the terms that are so common that they cost the most time and distinguish the least."""
         common = {word for (word,) in self._among("SELECT word FROM common WHERE word", terms)}
         return [term for term in terms if term not in common]
 

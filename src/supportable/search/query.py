@@ -1,6 +1,6 @@
-"""Any text -> a query: its words, and the products and releases that it names.
+"""Turns any text into a query: its words, and the products and releases that it names.
 
-Terms are runs of letters and digits only, so nothing that a user types reaches FTS5 as an operator.
+Terms contain only letters and digits, so user input never reaches FTS5 as an operator.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from supportable.facts.tuples import NamedTuple
 from supportable.facts.vocabulary import per_catalogue, table
 
 TEXT_MAX = 4_000
-"""So many characters of a text are read."""
+"""The number of characters of a text that are read."""
 STORY_WORDS = 30
 SYNONYM_WORDS = 4
 
@@ -28,11 +28,10 @@ _ADDRESS = re.compile(r"https?://\S+")
 
 
 class Query(NamedTuple):
-    """What is searched for; no term stands in two of the first three groups, and none is a stop word.
+    """The search terms. `words`, `name_words` and `synonyms` are disjoint and contain no stop words.
 
-    `words` are those that are no part of a name, `name_words` the others. `synonyms` say the same in other words, and `pairs` are the
-    words that follow each other. `named` has the values that the text names by any alias; a name without a release stands for every
-    release. `names` are the terms of the values that it names for certain.
+    `name_words` are part of a name and `words` are not. `pairs` are adjacent words. `named` holds the values that the text names by any
+    alias; a name without a release stands for every release. `names` are the terms for the values that it names unambiguously.
     """
 
     text: str

@@ -1,7 +1,7 @@
-"""A text -> the closest rules, best first.
+"""Ranks the rules for a text.
 
-The order is BM25 on the whole text, weighted by whether a rule is for the products named and in force on the day. Rules for other
-products are demoted and marked, never hidden. No score tells "there is no rule" from a hit, so none is shown.
+The order is BM25 on the whole text, weighted by whether a rule is for the named products and in effect on the date. Rules for other
+products are demoted and marked, never hidden. Scores are not shown, because no score separates "there is no rule" from a hit.
 """
 
 from __future__ import annotations
@@ -21,11 +21,11 @@ from supportable.search.query import TEXT_MAX, Query, query_of, with_product, wo
 from supportable.search.scope import SCOPE_FIELDS, SUBJECTS, Fit, Values, fit_of, values_in_words
 
 CANDIDATES = 40
-"""So many of the best matches, beyond those asked for, are weighted."""
+"""This many matches beyond the requested number are weighted."""
 ROWS_MAX = 4
 
 NAME_WORDS, SYNONYMS, PAIRS, NAMES = 0.7, 0.5, 0.3, 0.25
-"""What each group of a query's terms counts, beside 1 for its other words. Names count less because the scope weighs them again."""
+"""The weight of each group of terms, relative to 1 for other words. Names count less because the scope weights them again."""
 
 # Factors on the score of a rule.
 OTHER_PRODUCT, OTHER_RELEASE = 0.55, 0.7
@@ -35,7 +35,7 @@ POINTER, PROCESS_IN_A_STORY = 0.7, 0.7
 NAMED_DOCUMENT = 1.5
 
 MEANING = 2.0
-"""What closeness in meaning counts, where there are vectors, beside 1 for the best match by words."""
+"""The weight of vector similarity, relative to 1 for the best keyword match."""
 
 
 class Hit(NamedTuple):
@@ -96,7 +96,7 @@ def rules_of_documents(index: Index, documents: Collection[str], query: Query, q
 
 
 def as_shown(entry: Entry, query: Query, question: Question) -> Rule:
-    """Return a rule with what depends on the query and the day: whether it applies, why it may not count, and its rows."""
+    """Complete a rule for a query and date: whether it applies, why it may not, and its matching rows."""
     fit = fit_of(entry.scope, query.named)
     rows = [row.text for row in entry.rows if row.dates.known_on(question.known) and _is_named(row.values, query.named)]
     more = [f"and {len(rows) - ROWS_MAX} more rows"] if len(rows) > ROWS_MAX + 1 else rows[ROWS_MAX:]

@@ -20,7 +20,7 @@ from supportable.facts.tuples import NamedTuple
 
 PRODUCT, RELEASE, SYSTEM = "workload.product", "workload.release", "nodes.os.release"
 SUBJECTS = (PRODUCT, "nodes.hypervisor", "nodes.cloud")
-"""A rule for one of these is of little use to somebody who does not name it."""
+"""A rule for one of these is of little use unless the query names it."""
 SCOPE_FIELDS = (PRODUCT, RELEASE, "workload.topology", "cluster.service", SYSTEM, "nodes.hypervisor", "nodes.cloud")
 NONE = "none"
 
@@ -132,7 +132,7 @@ def features_of(condition: Condition) -> list[str]:
 
 
 def scope_in_words(scope: Values) -> str:
-    """Return whom a rule is for.
+    """Describe the products that a rule is for.
 
     >>> scope_in_words({PRODUCT: ["sql-server"], SYSTEM: ["rhel-8", "rhel-9", "rhel-10"]})
     'SQL Server; RHEL 8 or later'

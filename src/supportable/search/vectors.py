@@ -21,7 +21,7 @@ except ImportError as error:
 
 TOKENS_MAX = 256
 TEXTS_MAX = 8
-"""So many texts of a rule, its sentence and its first example questions, make its vector."""
+"""A rule's vector is built from this many texts: its sentence and its first example questions."""
 
 
 class Model:

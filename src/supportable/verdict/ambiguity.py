@@ -1,9 +1,8 @@
-"""What documents leave open whatever becomes known, read both ways: once in favour of a deployment, once against it.
+"""Rewrites ambiguous clauses, which no fact can decide, in a lenient and a strict reading.
 
-In: clauses with the tables they ask, and the facts of which no document says what they mean. Out: two readings of each clause that
-leaves something open. Under the lenient one what is open holds, and makes no clause apply; under the strict one it does not, and makes
-every clause apply. Neither leaves anything open: what is unknown of a reading is unknown for want of a fact.
-With all facts known, the best end of a verdict is the level of the lenient reading, and the worst that of the strict one.
+In the lenient reading an ambiguous condition passes and makes no clause apply; in the strict reading it fails and makes every clause apply.
+Neither reading is ambiguous, so only missing facts leave it unknown. With all facts known, a verdict's best level is that of the lenient
+reading and its worst level that of the strict one.
 """
 
 from __future__ import annotations
@@ -20,14 +19,14 @@ from supportable.policy.clauses import Clause, conditions_read
 
 
 class Odd(NamedTuple):
-    """Facts that are known and open to conditions: values that their field cannot order, and listings known to be empty."""
+    """Known facts that still leave a condition undecided: values that their field cannot order, and listings known to be empty."""
 
     unordered: Mapping[str, tuple[Value, ...]]
     empty: frozenset[str]
 
 
 class Readings(NamedTuple):
-    """Clauses that leave nothing open, the others in both readings, and the tables that all of them ask."""
+    """The unambiguous clauses, both readings of the others, and the tables that they all read."""
 
     alike: tuple[Clause, ...]
     lenient: tuple[Clause, ...]
@@ -38,9 +37,9 @@ class Readings(NamedTuple):
 def odd_facts(
     clauses: Iterable[Clause], matrices: tuple[Matrix, ...], values: Callable[[str], Iterable[Value]], is_empty: Callable[[str], bool]
 ) -> Odd:
-    """Return the facts that a condition of these clauses leaves open though they are known.
+    """Return the known facts that leave a condition of these clauses undecided.
 
-    `values` gives the known values of a field, `is_empty` says whether a listing is known to be empty.
+    `values` returns the known values of a field, and `is_empty` whether a listing is known to be empty.
     """
     conditions = {condition for clause in clauses for condition in conditions_read(clause, matrices)}
     ordered = {one.field for one in conditions if isinstance(one, Order) and FIELDS[one.field].kind in ("name", "version")}
@@ -50,7 +49,7 @@ def odd_facts(
 
 
 def odd_facts_of(deployment: Deployment, clauses: Iterable[Clause], matrices: tuple[Matrix, ...]) -> Odd:
-    """Return those of one deployment."""
+    """Return the known facts of one deployment that leave a condition undecided."""
 
     def values(field: str) -> Iterator[Value]:
         listing = FIELDS[field].listing
@@ -81,19 +80,19 @@ def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], odd:
 
 
 class _Reading:
-    """Reads conditions one way; `made` are the tables that are others in this reading."""
+    """Rewrites conditions in one reading; `made` are the tables that differ in it."""
 
     def __init__(self, tables: Mapping[str, Matrix], odd: Odd, lenient: bool) -> None:
         self.tables, self.odd, self.lenient = tables, odd, lenient
         self.made: dict[str, Matrix] = {}
 
     def clause(self, clause: Clause) -> Clause:
-        """Return the clause in this reading: leniently, what is open does not apply and holds."""
+        """Return the clause in this reading: leniently, an ambiguous part passes and does not make the clause apply."""
         requires = None if clause.requires is None else self.condition(clause.requires, self.lenient)
         return clause._replace(applies=self.condition(clause.applies, not self.lenient), requires=requires)
 
     def condition(self, condition: Condition, true: bool) -> Condition:
-        """Return the condition with what is open in it made true, or false."""
+        """Return the condition with its ambiguous parts set to `true`."""
         match condition:
             case Always(Truth.UNKNOWN):
                 return Always(_truth(true))

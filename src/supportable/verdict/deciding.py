@@ -1,8 +1,7 @@
-"""Which facts would decide an undecided verdict: a smallest set that does so whatever the values turn out to be.
+"""Finds a smallest set of facts that decides an undecided verdict, whatever their values turn out to be.
 
-In: what is unknown, the values each unknown could have (one for each class that the clauses can tell apart), and a test
-"is the verdict decided". Out: a smallest set, by implicit hitting sets: every way to leave the verdict undecided shows a
-set of facts of which one must be looked at (Reiter 1987; Chandrasekaran et al. 2011, "implicit hitting set problems").
+Each unknown fact is tried with one value from every class that the clauses distinguish. Every assignment that leaves the verdict undecided
+yields a set of facts of which at least one is needed, so this is an implicit hitting set problem (Reiter 1987; Chandrasekaran et al. 2011).
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Clause, conditions_read
 
 FactRef = tuple[str, str | None]
-"""A field and the item it belongs to; a listing and `None` for "is this all of them"."""
+"""A field and its item; a listing with `None` stands for whether the listing is complete."""
 
 Assignment = dict[FactRef, Value | _Absent]
 TESTS_MAX = 4_000
@@ -26,10 +25,10 @@ LEFT_OPEN_TESTS_MAX = 500
 
 
 class DecidingFacts(NamedTuple):
-    """`slots` decide the verdict as far as the documents go: once they are known, nothing else that becomes known changes it.
+    """`slots` decide the verdict as far as the documents allow: once they are known, no other fact changes it.
 
-    `smallest` says whether it was proven that no smaller set does so. `left_open` are the clauses that then, for some values, stay
-    unknown for good and the verdict with them (a document does not say what these values mean): somebody must ask its issuer.
+    `smallest` is true if no smaller set exists. `left_open` are the clauses that stay undecided for some values because their document does
+    not address them; only the vendor can decide those.
     """
 
     slots: tuple[FactRef, ...]
@@ -43,11 +42,10 @@ class DecidingFacts(NamedTuple):
 
 
 class Probe(NamedTuple):
-    """What an assignment leads to.
+    """The result of an assignment.
 
-    `decided`: the verdict is decided as far as the documents go, that is in the most lenient and in the strictest reading of them
-    (`verdict/ambiguity.py`). Where it is not, `settled`: ends, and what cannot fail; `unknown`: the clauses that are unknown. Where both
-    readings are decided and differ, `left_open`: the clauses that make the difference.
+    `decided` is true if both the lenient and the strict reading are decided (see `ambiguity`); `left_open` are then the clauses in which
+    they differ. Otherwise `settled` encodes the bounds and the clauses that cannot fail, and `unknown` are the undecided clauses.
     """
 
     decided: bool
@@ -61,11 +59,11 @@ class _OutOfBudget(Exception):
 
 
 class Search:
-    """Looks for a smallest set of `unknown` slots after which every choice of values decides the verdict as far as the documents go.
+    """Searches for a smallest set of `unknown` slots that decides the verdict for every choice of values.
 
-    `look` must be monotone: assigning more never makes a decided verdict undecided; and it must be decided once all is assigned.
-    `readers` gives, for a slot, the clauses that read it; two assignments that settle the same and differ only in slots that no
-    clause still unknown reads together with a slot to come lead to the same end, and are tried once.
+    `look` must be monotone (assigning more never makes a decided verdict undecided) and decided once everything is assigned. `readers`
+    returns the clauses that read a slot. Assignments are tried only once if they settle the same clauses and differ only in slots that no
+    undecided clause reads together with a remaining slot.
     """
 
     def __init__(
@@ -102,7 +100,7 @@ class Search:
         return DecidingFacts(self.unknown, True, self._left_open())
 
     def _left_open(self) -> tuple[str, ...]:
-        """Return clauses that may stay open once all is known, those that the search has met; where it met none, look for one."""
+        """Return the ambiguous clauses that the search has encountered; if there are none, search for one."""
         if self.may_be_open and not self.left_open:
             self.tests = self.tests_at_most - min(LEFT_OPEN_TESTS_MAX, self.tests_at_most)
             try:
@@ -230,11 +228,11 @@ def domains(
 
 
 OTHER_TEXTS = ("(any other)", "(yet another)")
-"""What stands for texts that no document names: one, and one that differs from it."""
+"""Two distinct placeholders for texts that no document names."""
 
 
 def candidate_values(name: str, atoms: list[Is | Order | Present]) -> list[Value | _Absent]:
-    """Return values of a field among which each class that these conditions tell apart has one; some stand between those that are named."""
+    """Return at least one value from each class that these conditions distinguish, including values between those named."""
     field = FIELDS[name]
     named = [value for atom in atoms if isinstance(atom, Is) for value in atom.values if value is not ABSENT]
     named += [atom.bound for atom in atoms if isinstance(atom, Order)]

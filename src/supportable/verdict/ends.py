@@ -1,4 +1,4 @@
-"""The outcomes of an issuer's packs -> the best and the worst tier between which its verdict lies."""
+"""Merges the outcomes of an issuer's packs into the best and worst tier of its verdict."""
 
 from __future__ import annotations
 
@@ -28,5 +28,5 @@ def merged_ends(parts: Sequence[tuple[Pack, Outcomes]]) -> Ends | None:
 
 
 def is_decided(ends: Ends | None) -> bool:
-    """Whether nothing that becomes known changes the level."""
+    """Return whether no further fact can change the level."""
     return ends is None or (ends[2] and ends[0].level == ends[1].level)

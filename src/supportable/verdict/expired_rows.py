@@ -1,7 +1,6 @@
-"""A clause that asks tables with dates x a deployment -> the rows that listed the deployment until a day that has passed.
+"""Finds the table rows that listed a deployment until a date that has passed.
 
-In: a clause and tables as `select` left them for a day. Out: rows with the last of their days, and the item each is about. A row is
-named only if every cell of it surely matches; a clause can fail for another reason although a row has ended.
+A row is reported only if all its cells certainly match. The clause may also fail for another reason.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ from supportable.policy.clauses import Clause
 
 
 class ExpiredRow(NamedTuple):
-    """One row that has ended: its table, its id, the last of its days, and the node (or other item) it was asked about."""
+    """An expired row: its table, its id, its last date, and the node or other item that it matched."""
 
     matrix: str
     row: str
@@ -26,7 +25,7 @@ class ExpiredRow(NamedTuple):
 
 
 def endings(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployment) -> tuple[ExpiredRow, ...]:
-    """Return the rows that a clause's requirement asks, which list this deployment and have ended; each once."""
+    """Return the distinct expired rows that match this deployment in the tables of a clause's `requires`."""
     if clause.requires is None:
         return ()
     by_id = {one.id: one for one in matrices}
@@ -34,7 +33,7 @@ def endings(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployment
 
 
 def rows_about(matrix: Matrix, deployment: Deployment, item: Item | None) -> Iterator[tuple[Row, list[Truth]]]:
-    """Yield the rows, also those that have lapsed, of which no cell is known not to match, with the truths of their cells."""
+    """Yield the rows, including lapsed ones, that have no known mismatch, with the truth of each cell."""
     values = [(deployment if item is None or FIELDS[column].listing is None else item).values.get(column) for column in matrix.columns]
     for row in (*matrix.rows, *matrix.ended):
         truths = []

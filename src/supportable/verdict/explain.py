@@ -1,9 +1,8 @@
-"""The facts that every finding of one deployment rests on: by a generated function, or one condition after the other.
+"""Computes the facts behind every finding, identical to the reference evaluator's and in the same order.
 
-In: a pack and a deployment. Out: the very facts that the reference evaluator gives, in its order; tests compare them.
-`Explainer` evaluates one condition at a time, each once, and costs nothing before. `Explanation` generates a function for all
-clauses of a pack, beside the one of `compile` and by its rule: names and literals are constants, never program text. It hands
-what is about the items of a listing to an `Explainer`. Conditions are told apart by identity, so neither may outlive its pack.
+`Explainer` evaluates one condition at a time with caching, and has no set-up cost. `Explanation` generates one function for all clauses of
+a pack and delegates conditions on listings to an `Explainer`. As in `compile`, names and literals are passed as constants, never as program
+text. Conditions are keyed by identity, so neither object may outlive its pack.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ from supportable.policy.evaluate import Evaluation, Read, completeness, evaluate
 
 _MEMO_MAX = 4096
 _ASKED_ONE_BY_ONE = 16
-"""Generating the function takes as long as to explain some twenty deployments without it (packs of 40 to 200 clauses)."""
+"""Generating the function takes as long as explaining about twenty deployments without it (packs of 40 to 200 clauses)."""
 _Found = tuple[Truth, tuple[int, ...]]
 
 
@@ -177,7 +176,7 @@ class Explainer:
 
 
 _ATOMS, _JOINED, _OVER_ITEMS = (Is, Order, Present), (All, Any), (Every, Some)
-"""Nine in ten conditions: these go a shorter way than that of the reference."""
+"""Nine in ten conditions are of these types, which have a fast path."""
 
 
 def _joined(parts: list[Evaluation], *, every: bool) -> Evaluation:
@@ -195,7 +194,7 @@ Explained = tuple[list[Reads], list[Reads]]
 
 
 class Explanation:
-    """A pack and the function that explains all its findings, generated once as many deployments asked for them as make it pay."""
+    """A pack and the function that explains all its findings, generated once enough deployments make it worthwhile."""
 
     def __init__(self, pack: Pack) -> None:
         self.pack = pack
@@ -229,7 +228,7 @@ def explanation_of(pack: Pack) -> Explanation:
 
 
 def generate(pack: Pack) -> Callable[..., Explained]:
-    """Return the generated function: values and reads of a deployment, and an `Explainer.evaluate` -> what every clause rests on."""
+    """Generate the function that maps a deployment's values, its reads and `Explainer.evaluate` to the facts behind each clause."""
     writer = _ExplainWriter(pack)
     source = writer.write()
     names: dict[str, object] = {"split": _split, "once": _once, "once_by_identity": _once_by_identity}
@@ -251,11 +250,11 @@ def _split(reads: Reads) -> tuple[Reads, Reads]:
 
 
 class _Part(NamedTuple):
-    """A condition that was written: the local with its truth, and an expression for the facts it rests on.
+    """An emitted condition: the local variable with its truth, and an expression for the facts behind it.
 
-    `read` is the local of the one fact of an atom. `fields` are all fields it may read, `None` where an `Explainer` knows.
-    `plain`: UNKNOWN rests on unknown facts only (a text without a version is known, and cannot be ordered), or on names that
-    their field does not list; `unlisted` is true where the deployment has one of those.
+    `read` is the variable for an atom's single fact. `fields` are all the fields it may read, or `None` if an `Explainer` handles it.
+    `plain` means that UNKNOWN can only come from unknown facts or from names that their field does not list (the generated `unlisted`
+    flag), and not from a known text that cannot be ordered.
     """
 
     truth: str
@@ -404,7 +403,7 @@ def _both(first: _Part, second: _Part) -> str:
 
 
 def _flat(condition: All | Any) -> tuple[Condition, ...]:
-    """Return the parts with those of the same kind resolved: `all` of `all` rests on the same facts, in the same order."""
+    """Flatten nested conditions of the same type, which depend on the same facts in the same order."""
     return tuple(
         one
         for part in condition.parts

@@ -1,4 +1,4 @@
-"""Narrows packs to the issuers that somebody asked for."""
+"""Filters packs by the selected vendors."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""Judge a deployment by packs: one finding a clause, one verdict an issuer, with both its ends.
+"""Checks a deployment against compiled packs: one finding per clause, and one verdict per issuer with its best and worst level.
 
-In: a deployment and compiled packs (already narrowed to documents and dates). Out: verdicts in the order of the issuers.
-A finding's facts are worked out when they are asked for; its outcome is not.
+The packs are already filtered by document and date. A finding's outcome is computed at once, its facts on first access.
 """
 
 from __future__ import annotations
@@ -71,7 +70,7 @@ class Finding:
 
 
 class _LateFinding(Finding):
-    """A finding whose facts are worked out when they are asked for. `__getattr__` would slow every attribute of the others."""
+    """A finding whose facts are computed on first access. It is a subclass because `__getattr__` slows every attribute."""
 
     __slots__ = ()
 
@@ -127,10 +126,9 @@ class Contradiction(NamedTuple):
 class Verdict:
     """All findings of one issuer, merged.
 
-    `applies` is false when every requirement is not applicable: the documents say nothing, and there is no level.
-    `worst` and `best` are equal unless the verdict is undecided; `level` is `None` when it is undecided or says nothing.
-    `surely_applies` is false while it is unknown whether any requirement applies at all. Where waivers count, all of these are with
-    them; `without_waivers` is the verdict that they changed, `None` where they change nothing. Findings are the same in both.
+    `applies` is false if no requirement can apply; there is then no level. `surely_applies` is false while it is unknown whether any does.
+    `worst` and `best` are equal unless the verdict is undecided; `level` is `None` if it is undecided or does not apply. All of these
+    include valid waivers. `without_waivers` is the verdict without them, or `None` if they change nothing; the findings are the same.
     """
 
     def __init__(
@@ -176,7 +174,7 @@ class Verdict:
 
     @property
     def label(self) -> str:
-        """The issuer's own words for the grade; for an undecided verdict those of both ends."""
+        """The issuer's own wording for the tier; for an undecided verdict, that of the worst and the best tier."""
         if self.best_tier is None or self.worst_tier is None:
             return "the documents say nothing about this deployment"
         if self.decided:
@@ -192,7 +190,7 @@ class Verdict:
 
     @cached_property
     def opened_findings(self) -> tuple[Finding, ...]:
-        """The findings of the packs that were opened: those of which a clause may apply."""
+        """The findings of the loaded packs, which are those with a clause that may apply."""
         return tuple(one for number, part in enumerate(self._parts) if part[0].skipped is None for one in self._findings_of(number))
 
     def _findings_of(self, number: int) -> tuple[Finding, ...]:
@@ -214,17 +212,17 @@ class Verdict:
 
     @property
     def skipped_packs(self) -> tuple[SkippedPack, ...]:
-        """The packs that were not opened, for none of their clauses applies."""
+        """The packs that were not loaded, because none of their clauses applies."""
         return tuple(compiled.skipped for compiled, _, _ in self._parts if compiled.skipped is not None)
 
     @property
     def telling(self) -> tuple[Finding, ...]:
-        """`opened_findings` by its first name."""
+        """The earlier name of `opened_findings`, kept for compatibility."""
         return self.opened_findings
 
     @property
     def closed(self) -> tuple[SkippedPack, ...]:
-        """`skipped_packs` by its first name."""
+        """The earlier name of `skipped_packs`, kept for compatibility."""
         return self.skipped_packs
 
     @property
@@ -285,10 +283,7 @@ class Verdict:
 
 
 def _alike(one: Clause, other: Clause, deployment: Deployment, matrices: Mapping[str, Matrix]) -> bool:
-    """Whether two requirements come to the same: both hold, or both fail and leave the same tier.
-
-    A newer revision of a document often repeats the older.
-    """
+    """Return whether two requirements agree: both pass, or both fail with the same tier. Newer revisions often repeat older ones."""
     if one.requires is None or other.requires is None:
         return False
     truths = [evaluate(clause.requires, deployment, matrices).truth for clause in (one, other) if clause.requires is not None]
@@ -296,10 +291,10 @@ def _alike(one: Clause, other: Clause, deployment: Deployment, matrices: Mapping
 
 
 class Judgement(NamedTuple):
-    """What a report is made of: a deployment, its verdicts, the two dates, and what was and was not read.
+    """The input of a report: a deployment, its verdicts, the two ISO dates, and the files that were and were not read.
 
-    `read` pairs each file with the reader that knew it; `silent` are those in which it found nothing. `as_of` and `known` are ISO dates.
-    `answer` is the one for the whole deployment, `None` where only some documents were asked or nobody asked for it.
+    `read` pairs each file with its reader; `silent` are the files that held no facts. `answer` is `None` if only selected documents were
+    checked or no answer was requested.
     """
 
     deployment: Deployment
@@ -320,9 +315,9 @@ class Judgement(NamedTuple):
 
 
 def judge(deployment: Deployment, packs: Iterable[Compiled], waivers: Sequence[WaiverStatus] = ()) -> tuple[Verdict, ...]:
-    """Return one verdict an issuer, in the order in which the packs name them, with the waivers that count.
+    """Return one verdict per issuer, in pack order, with valid waivers applied.
 
-    A clause that raises is UNKNOWN with the error; the others are judged as ever.
+    A clause that raises an exception is UNKNOWN and carries the error; the other clauses are unaffected.
     """
     listings = listings_of(deployment)
     by_issuer: dict[str, list[tuple[Compiled, Outcomes, Mapping[int, str]]]] = {}

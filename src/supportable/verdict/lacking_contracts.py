@@ -1,7 +1,6 @@
-"""A clause that asks for support contracts and is not met -> with whom there is none, and which one has ended.
+"""Describes the missing or expired support contracts behind a failed clause.
 
-In: a finding. Out: one phrase a party. What one would get wrong: a contract that is missing in a part which holds otherwise (the cluster
-service is Microsoft's own) is not asked for.
+A contract is not reported if the part of the condition that mentions it passes anyway, as with Microsoft's own cluster service.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ _PARTY = "contracts.party"
 
 
 def lacking_contracts(finding: Finding) -> Iterator[str]:
-    """Yield for each party with which a contract is asked for in vain that there is none, or when it ended."""
+    """Yield a phrase for each party whose required contract is missing or has ended."""
     ended = finding.explainer.deployment.listing("contracts").ended
     for party in dict.fromkeys(_parties(finding.clause.requires, finding)):
         days = [str(one.values["contracts.until"]) for one in ended if one.values.get(_PARTY) == party]

@@ -1,7 +1,6 @@
-"""A clause that a table refuses x a deployment -> the rows that come nearest, with the one cell in which they differ.
+"""Finds the table rows that differ from a failing deployment in exactly one cell.
 
-In: a clause and tables as `select` left them, for a finding that does not hold. Out: rows of which every cell but one surely matches.
-A near row is shown and never accepted: an almost right firmware is a wrong one.
+Such a row is shown but never accepted: almost the right firmware is the wrong firmware.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from supportable.policy.clauses import Clause
 from supportable.policy.evaluate import evaluate
 
 ROWS_MAX = 2
-"""So many rows of a table are shown for one item."""
+"""The maximum number of rows shown per table and item."""
 _ALIKE = 0.6
 
 
@@ -81,7 +80,7 @@ def _nearest(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix]
 
 
 def _one_difference(row: Row, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> tuple[Condition, ...] | None:
-    """The cells that do not match, `None` where they are more than one, or unknown, or nothing matches beside it."""
+    """Return the mismatching cell; `None` if there are several, a cell is unknown, or no other cell matches."""
     truths = [(cell, evaluate(cell, deployment, matrices, item).truth) for cell in row.cells if cell is not None]
     differs = tuple(cell for cell, truth in truths if truth is not TRUE)
     if len(differs) > 1 or len(differs) == len(truths) or any(truth not in (TRUE, FALSE) for _, truth in truths):
@@ -96,7 +95,7 @@ def _fact_of(cell: Condition, deployment: Deployment, item: Item | None) -> Fact
 
 
 def _distance(near: NearRow) -> float:
-    """How unlike two texts are, from 0 to 1; values that are not texts stand in the order of the table."""
+    """Return how different two texts are, from 0 to 1; other values get 0 and keep the table's order."""
     value = getattr(near.fact, "value", None)
     if FIELDS[near.field].kind != "text" or not isinstance(near.cell, Is) or not isinstance(value, str):
         return 0.0

@@ -1,8 +1,8 @@
-"""A pack with all its dates and one deployment -> the days that concern the deployment, and the compiled pack of any day.
+"""Provides a pack's compiled form for any date, and the dates that affect one deployment.
 
-Compiling a large pack costs as much as several answers, so the pack is compiled for one day only. For another day its function gets
-that day's tables, and only the clauses that differ are compiled. A clause that cannot apply to the deployment is left as it is on the
-first day, so the result judges this deployment alone, with or without further facts. Without a deployment it judges any.
+Compiling a large pack costs as much as several answers, so it is compiled for one date only. For other dates its function gets that date's
+tables, and only the clauses that differ are compiled. Clauses that cannot apply to the deployment are not updated, so the result is valid
+only for this deployment, with or without further facts. Without a deployment it is valid for any.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from supportable.policy.evaluate import evaluate
 from supportable.verdict.turning_points import rows_asked
 
 EACH_DAY = "each-day"
-"""Instead of a day up to which publications count: each day is judged by what was published until that day."""
+"""In place of a publication cut-off: check each date against the documents published by then."""
 
 
 class PackDays:
@@ -43,7 +43,7 @@ class PackDays:
 
     @cached_property
     def days(self) -> list[str]:
-        """The days on which something begins or is over that may concern the deployment, in order."""
+        """The sorted dates on which something that may affect the deployment starts or ends."""
         if self._deployment is None and self.known != EACH_DAY:
             return list(self.calendar.as_of)
         return sorted({day for days in self.days_by_clause.values() for day in days})
@@ -97,7 +97,7 @@ class PackDays:
 
     @cached_property
     def _changing(self) -> list[Clause]:
-        """The clauses that may apply to the deployment and need not be on every day what they are in `base`."""
+        """The clauses that may apply to the deployment and may differ from `base` on some date."""
         dated = {name for name, one in self._documents.items() if self.known == EACH_DAY or one.effective_from or one.effective_until}
         deployment = self._deployment
         if deployment is not None:

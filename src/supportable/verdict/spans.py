@@ -1,8 +1,8 @@
-"""A deployment and packs with all their dates -> the level by each issuer over time, and what changes it on each day.
+"""Computes each issuer's level for a deployment over time, and the cause of each change.
 
-In: a deployment, waivers, and packs as they are written. Out: `Timeline`. Every day on which a document, a clause, a row of a table or a
-waiver begins, ends, is published or withdrawn is judged, if it may concern the deployment; between two of them nothing changes.
-Neighbouring spans of one answer are one. After the last date nothing more is known, which does not mean that it stays so.
+Every date on which a relevant document, clause, table row or waiver starts, ends, is published or is withdrawn is checked; nothing changes
+between them. Adjacent periods with the same result are merged. Nothing is known after the last date, which does not mean that nothing
+changes.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from supportable.verdict.waivers import status_of, waive
 
 
 class DaysAsked(NamedTuple):
-    """Which days are told (`None`: from the first, to the last known date), by what was known when, and the day that is "now"."""
+    """The date range to report (`None` for no limit), the publication cut-off, and the date that counts as "now"."""
 
     as_of: str
     known: str
@@ -43,7 +43,7 @@ class DaysAsked(NamedTuple):
 
 
 class Span(NamedTuple):
-    """Days with one answer; `None` where nobody asked for a first day, or for a last one."""
+    """A period with one verdict; `first` or `last` is `None` if the range is open at that end."""
 
     first: str | None
     last: str | None
@@ -51,17 +51,16 @@ class Span(NamedTuple):
 
 
 class Turn(NamedTuple):
-    """The first day of another answer, and the clauses behind it."""
+    """The first date of a new verdict, and the clauses that cause it."""
 
     day: str
     causes: tuple[Cause, ...]
 
 
 class Course(NamedTuple):
-    """What one issuer says over time: a turn between each two spans.
+    """One issuer's verdicts over time, with a turn between each two spans.
 
-    `first` and `last` are the first and the last day on which anything that may be about the deployment changes, as far as it was
-    asked about; `None` where no date is known.
+    `first` and `last` are the first and last relevant dates within the range, or `None` if there are none.
     """
 
     issuer: str
@@ -84,7 +83,7 @@ class Course(NamedTuple):
 
 
 class Timeline(NamedTuple):
-    """What a report is made of. `first` and `last` are the days that a picture shows, `None` where no date is known."""
+    """The input of a timeline report. `first` and `last` are the dates that the chart shows, or `None` if none is known."""
 
     deployment: Deployment
     asked: DaysAsked
@@ -97,7 +96,7 @@ class Timeline(NamedTuple):
 
 
 def timeline(deployment: Deployment, packs: Sequence[Pack], asked: DaysAsked, waivers: Sequence[Waiver] = ()) -> Timeline:
-    """Return the levels of a deployment over time, one course an issuer, in the order in which the packs name them."""
+    """Return the levels of a deployment over time, one course per issuer, in pack order."""
     bases = (compile_pack(select(pack, (), asked.as_of, asked.known_on(asked.as_of))) for pack in packs)
     dated = [PackDays(pack, base, deployment, asked.known) for pack, base in zip(packs, bases, strict=True)]
     return timeline_by(deployment, dated, asked, waivers)
@@ -142,7 +141,7 @@ def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, aske
 
 
 def state_of(verdict: Verdict) -> tuple[object, ...]:
-    """Return what two days must have in common to be one span: both ends, the issuer's words for them, and whether it is by waiver."""
+    """Return what must be equal for two dates to share a span: both levels, their labels, and the effect of waivers."""
     plain = verdict.without_waivers
     own = (verdict.applies, verdict.surely_applies, verdict.worst, verdict.best, verdict.label)
     return own if plain is None else (*own, *state_of(plain))

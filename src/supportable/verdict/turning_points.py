@@ -1,9 +1,7 @@
-"""Two moments of one deployment -> the clauses behind the change of its level, and what happened to each between them.
+"""Finds the clauses that change a deployment's level between two dates, and what happened to each.
 
-In: the packs of an issuer as they stand at either moment, with the outcomes of their clauses. Out: a `Cause` a clause, with the documents,
-clauses, rows and waivers that began, ended, were published or withdrawn. A clause is behind a change where it leaves less of the
-deployment on one side than on the other, and less than the level on the other side; without it that end would not have moved so far.
-What one would get wrong: a clause can change because another one that it yields to came or went.
+A clause is a cause if, on one of the dates, it caps the level below both its own cap and the overall level on the other date. A clause can
+also change because another clause that takes precedence over it started or ended.
 """
 
 from __future__ import annotations
@@ -22,11 +20,11 @@ from supportable.verdict.judge import Verdict
 from supportable.verdict.waivers import WaiverStatus
 
 NOT_COUNTED = 3
-"""One more than the best level: what a clause leaves that does not count against a deployment."""
+"""One more than the best level: the cap of a clause that does not count against a deployment."""
 
 
 class Part(NamedTuple):
-    """A pack at one moment: as it is written, as it stands then with the tiers that waivers leave, and the outcomes of its clauses."""
+    """A pack on one date: as written, as in effect with waivers applied, and the outcomes of its clauses."""
 
     whole: Pack
     pack: Pack
@@ -39,7 +37,7 @@ class Part(NamedTuple):
 
 
 class Moment(NamedTuple):
-    """What an issuer says on two dates, and how the waivers stand."""
+    """An issuer's verdict for one pair of dates, and the status of the waivers."""
 
     as_of: str
     known: str
@@ -49,9 +47,10 @@ class Moment(NamedTuple):
 
 
 class Event(NamedTuple):
-    """What happened: to a document, a clause, a row of a table or a waiver, and where that stands.
+    """A change to a document, clause, table row or waiver, with its source.
 
-    `kind` is `published`, `withdrawn`, `begins` or `ends`; `what` says of what. `through` is another clause that it happened to.
+    `kind` is `published`, `withdrawn`, `begins` or `ends`, and `what` is the type of object. `through` is set if it happened to a clause
+    that takes precedence over this one.
     """
 
     kind: str
@@ -65,9 +64,9 @@ class Event(NamedTuple):
 
 
 class Cause(NamedTuple):
-    """A clause behind a change: what it says of the deployment before and after, and what happened to it.
+    """A clause behind a change: its outcome before and after, and what happened to it.
 
-    An outcome is `not there`, or that of a finding; `left` and `leaves` are the tiers that it leaves where it does not hold.
+    An outcome is that of a finding, or `not there`. `left` and `leaves` are the tiers that remain on failure, before and after.
     """
 
     clause: Clause
@@ -106,7 +105,7 @@ def _outcome(found: tuple[Clause, int] | None) -> str:
 
 
 class _Left(NamedTuple):
-    """What a clause leaves at the best and at the worst end, and how it counts."""
+    """The level that a clause allows in the best and the worst case, with its outcome and tier."""
 
     ends: tuple[int, int]
     code: int | None = None

@@ -1,7 +1,6 @@
-"""An undecided verdict -> the search for the facts that decide it.
+"""Sets up the search for the facts that decide an undecided verdict.
 
-In: a deployment and the compiled packs of one issuer. Out: `search_for`, with what can still change worked out once: the clauses that are
-unknown, in the most lenient and in the strictest reading of what a document leaves open.
+Only the undecided clauses can still change, so they are compiled once, in their lenient and their strict reading.
 """
 
 from __future__ import annotations
@@ -20,14 +19,14 @@ from supportable.verdict.ends import Ends, is_decided, merged_ends
 from supportable.verdict.explain import Explainer
 
 ITEMS_FREE = 4
-"""With more nodes than these the search makes fewer looks."""
+"""With more nodes than this, the search makes proportionally fewer probes."""
 TESTS_MIN = 40
 
 
 class _Remainder(NamedTuple):
-    """What can still change of one pack: its unknown clauses, and what the others have settled for good.
+    """The undecided clauses of one pack, and the outcome that its other clauses have already settled.
 
-    `parts` are the clauses that leave nothing open, and the others in the lenient and in the strict reading.
+    `parts` are the unambiguous clauses, and the lenient and strict readings of the others.
     """
 
     pack: Pack
@@ -87,9 +86,9 @@ def deciding_facts(deployment: Deployment, packs: list[Compiled]) -> DecidingFac
 
 
 def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders | None = None) -> Search:
-    """Return the search for what decides an undecided deployment; the packs are those of one issuer.
+    """Return the search for the deciding facts, using the packs of one issuer.
 
-    Whoever searches for many deployments gives the same `known` each time.
+    Pass the same `known` cache when searching for many deployments.
     """
     known = {} if known is None else known
     asked = with_placeholders(deployment)
@@ -152,9 +151,9 @@ def _left_open(rest: Sequence[_Remainder], runs: Sequence[Sequence[Outcomes]], b
 
 
 def with_placeholders(deployment: Deployment) -> Deployment:
-    """Return the deployment with one item of nothing known in every listing of which nobody named an item.
+    """Add a placeholder item to every listing without known items.
 
-    Learning which nodes there are is of no use without learning the facts of each; the placeholder stands for each.
+    Knowing which nodes exist is useless without each node's facts; the placeholder stands for those.
     """
     listings = dict(deployment.listings)
     for name in LISTINGS:

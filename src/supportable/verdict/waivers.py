@@ -1,7 +1,6 @@
-"""Waivers x packs -> which count for a deployment on a day, and packs in which what they except no longer lowers the level.
+"""Determines which waivers are valid for a deployment on a date, and raises the caps of the waived clauses.
 
-In: waivers, and packs as `select` left them. Out: a `WaiverStatus` for each waiver, never none; and compiled packs with other caps. The
-outcome of a clause is the same with and without a waiver: what does not hold is still shown not to hold.
+Every waiver gets a status. A waiver never changes a clause's outcome: a failed clause is still shown as failed.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ class WaiverStatus(NamedTuple):
 
 
 def status_of(waivers: Iterable[Waiver], packs: Sequence[Pack], deployment: str, question: Question) -> tuple[WaiverStatus, ...]:
-    """Return how each waiver stands for the deployment of this name."""
+    """Return the status of each waiver for the deployment with this name."""
     known = {clause.id: (pack, clause) for pack in packs for clause in pack.clauses}
     set_aside = dict(one for pack in packs for one in pack.set_aside)
     return tuple(_status(one, known.get(one.clause), set_aside.get(one.clause), deployment, question) for one in waivers)
@@ -61,7 +60,7 @@ def _not_counting(waiver: Waiver, found: tuple[Pack, Clause] | None, deployment:
 
 
 def waive(compiled: Compiled, standings: Iterable[WaiverStatus]) -> Compiled:
-    """Return the pack in which the clauses of waivers that count leave at least the tier of their waiver."""
+    """Return the pack with each validly waived clause capped no lower than its waiver's tier."""
     pack = compiled.pack
     granted = {one.waiver.clause: one.waiver.leaves or pack.tiers[0].id for one in standings if one.counts}
     if not granted or not any(clause.id in granted for clause in pack.clauses):

@@ -1,4 +1,4 @@
-"""How findings, duties and answers are put into words in every report: one wording, so that formats differ in form only."""
+"""The wording of findings, duties and verdicts, shared by all report formats."""
 
 from __future__ import annotations
 
@@ -67,9 +67,9 @@ def cited(clause: Clause, pack: Pack) -> Cited:
 
 
 def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, ...]:
-    """Return the rows of tables that have ended, or come nearest, in words, for a finding that does not hold; items of one row together.
+    """Describe the expired and nearly matching table rows for a failed finding, grouping the items of each row.
 
-    With `if_it_applies` those that have ended, also for one that does not hold should it apply.
+    With `if_it_applies`, describe only the expired rows, also for a finding that would fail if it applied.
     """
     if (finding.outcome != "false" and not if_it_applies) or finding.error:
         return ()
@@ -83,7 +83,7 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
 
 
 def _near(one: NearRow) -> str:
-    """Say in which cell a row differs; it is near, and not accepted."""
+    """Describe the cell in which a nearly matching row differs."""
     (asked,) = condition_lines(one.cell)
     return f"closest match: row {one.row} of the table {one.matrix} requires that {asked}; it is {shown(one.fact)}"
 
@@ -97,7 +97,7 @@ class Duty(NamedTuple):
 
 
 def about_what_is_there(verdict: Verdict) -> Iterator[Finding]:
-    """Yield the findings without those about a kind of third-party component that the deployment is not known to have."""
+    """Yield the findings, except those about kinds of third-party component that the deployment is not known to have."""
     kinds = {kind for component in components_of(verdict.deployment, verdict.issuer) for kind in component.kinds}
     if "cluster.service" not in verdict.deployment.values:
         kinds.update(CLUSTER_SERVICE.kinds)
@@ -142,7 +142,7 @@ LEVELS_IN_WORDS = {"full": "supported", "limited": "limited support", "unsupport
 
 
 def standing_in_words(verdict: Verdict) -> str:
-    """Return what an issuer's documents come to, as people say it: supported, limited support, not supported, or that it is open."""
+    """Return a verdict's status in plain words: supported, limited support, not supported, or undecided."""
     if not verdict.applies:
         return "not involved"
     waived = " by waiver" if verdict.without_waivers is not None else ""
@@ -162,7 +162,7 @@ def without_waivers(verdict: Verdict) -> str:
 
 
 def waiver_needed(standing: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
-    """Return how a waiver stands: that it counts and is needed, that nothing needs it, or why it does not count."""
+    """Describe a waiver's status: valid and needed, not needed, or why it is not valid."""
     if not standing.counts:
         return f"does not count: {standing.why}"
     codes = [one.outcome for verdict in verdicts for one in verdict.findings if one.clause.id == standing.waiver.clause]
@@ -171,7 +171,7 @@ def waiver_needed(standing: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
 
 
 class Tally(NamedTuple):
-    """How many clauses of a verdict came out how."""
+    """The number of a verdict's clauses with each outcome."""
 
     true: int
     false: int
@@ -187,7 +187,7 @@ def tally(verdict: Verdict) -> Tally:
 
 
 def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
-    """Return what was not judged, each with the reason: documents set aside, documents pointed to, facts of no known machine."""
+    """Return what was not checked, with reasons: skipped documents, referenced documents, and facts of an unidentified machine."""
     rows = [(document, reason) for verdict in judgement.verdicts for document, reason in verdict.set_aside]
     judged = {document for verdict in judgement.verdicts for document in verdict.cited}
     for verdict in judgement.verdicts:
