@@ -210,7 +210,7 @@ class Advisor:
 
 
 def _advice(judgement: Judgement, answers: Answers) -> Advice:
-    # Where nothing at all is known, the answer asks what it is about.
+    # If nothing at all is known, the answer asks which system is meant.
     answer = judgement.answer or answer_of(judgement)
     return Advice(answer, judgement._replace(answer=answer), answers)
 

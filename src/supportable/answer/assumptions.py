@@ -51,9 +51,9 @@ def assumptions(ground: Ground, settled: Settled, strict: Sequence[Judged], *, a
             weights.setdefault(name, Weight.DECIDES_WHICH_RULES_APPLY)
     unnamed = entries.keys() - weights.keys()
     if not are_hosts(ground.known):
-        # Another value of these would be covered by no document.
+        # No document would cover any other value of these fields.
         weights |= {name: Weight.READ_BY_NO_RULE for name in unnamed - answered if entries[name].values[name] is not AS_REQUIRED}
-    # What is assumed of a piece of the evidence comes first: whoever gave it believes that it was read.
+    # Assumptions about supplied evidence come first, because the user expects it to have been read.
     ordered = sorted((name for name in entries if name in weights), key=lambda name: ("{" not in entries[name].says, weights[name]))
     listed = _listed(ordered, settled, ground.known)
     nodes = [_ALL_NODES] if settled.supposed.nodes and "nodes" in weights else []
@@ -122,7 +122,7 @@ def _assumed_for(judged: Judged, looks: Looks) -> tuple[Weight | None, frozenset
     scope = supposed_in(applies.reads)
     fields = frozenset(scope | supposed_in(requires.reads))
     if applies.truth is FAILS:
-        # That the nodes named are all keeps no clause out where a fact of theirs does.
+        # If a node's fact already excludes the clause, the completeness of the node list is irrelevant.
         return None, fields.difference(LISTINGS) or fields
     if scope.difference(LISTINGS):
         return Weight.DECIDES_WHICH_RULES_APPLY, fields

@@ -31,7 +31,7 @@ def with_nodes_left(deployment: Deployment) -> tuple[Deployment, Assumed | None]
     model = next((node for node in nodes.items if node.name not in left), None) if left else None
     if model is None:
         return deployment, None
-    # What a file that lists all nodes says of one and not of another may be how they differ.
+    # Do not copy facts from a file that lists all nodes: there, an omission may be a real difference.
     of_all = {source.file for source in nodes.sources}
     own = {field: fact for field, fact in model.facts.items() if not of_all.issuperset(source.file for source in fact.sources)}
     items = tuple(Item(node.name, facts := {**own, **node.facts}, values_of(facts)) if node.name in left else node for node in nodes.items)

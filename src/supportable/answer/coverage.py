@@ -40,7 +40,7 @@ def passage_of(one: Judged) -> Passage:
 def needed_for(deployment: Deployment) -> list[Needed]:
     """Return the questions that must be answered for a deployment, each once."""
     nodes = deployment.listing("nodes").items
-    # Where nobody says which nodes may run an instance, all may.
+    # Unless stated otherwise, every node can own an instance.
     around = [{"workload.possible_owners": len(nodes), **deployment.values, **node.values} for node in nodes] or [deployment.values]
     found = {one.id: one for one in reversed(required_questions()) if any(fits(one.when, known) for known in around)}
     return [one for one in required_questions() if found.get(one.id) is one]
@@ -92,7 +92,7 @@ def answering(needed: Needed, holding: Holding) -> list[Judged]:
 def compares(field: str, judged: Sequence[Judged]) -> bool:
     """Return whether an applicable requirement compares a field across the nodes."""
     for one in judged:
-        # One that waits for a fact compares them, too: the fact is asked for.
+        # An undecided requirement also counts, because its missing fact is asked for.
         if one.code in (TRUE, UNKNOWN) and one.clause.kind == "requirement" and one.clause.requires is not None:
             for condition in walk(one.clause.requires):
                 if isinstance(condition, Same) and condition.field == field:

@@ -83,15 +83,15 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
             not_covered += [] if missing else [(places.fill(needed.question) or needed.question, fields_of(needed))]
             put |= fields_of(needed)
         elif not answers:
-            # A clause that can answer it waits for a fact: the question is open, and so is what raised it.
+            # A clause that could answer needs a fact, so the question and the facts that raised it stay open.
             put |= _raised_by(needed)
         else:
-            # Who supports a hypervisor supports virtual machines.
+            # A rule that supports a hypervisor also covers the fact that the nodes are virtual.
             put |= {atom.field for atom in atoms_of(needed.when) if atom == Is(atom.field, (True,))}
         unsettled = tuple(one for one in unsettled if one not in speechless or _about_more(one, needed, known=ground.known))
         answered += [] if open_elsewhere or not answers else [one for one in speechless if one not in unsettled]
     not_covered += [(one, ()) for one in (*unreleased(strict), *unknown_versions(ground.known))]
-    # A clause that waits for a fact may yet read what is unusual: the answer is open then.
+    # An undecided clause may still cover a non-default fact; the answer is then open instead.
     put |= {name for one in waiting for name in fields_required(one.clause, one.pack)}
     # A vendor who advises against something is not silent about it.
     put |= {name for advice in not_followed(settled.judged, ground.known) for name in fields_read(advice.clause, advice.pack.matrices)}
@@ -164,7 +164,7 @@ def _raised_by(needed: Needed) -> set[str]:
 
 def _unusual(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]]]:
     """Yield a question for each known fact that differs from its default and is not in `read`."""
-    # What is ordinary for a whole cluster may depend on its nodes, too.
+    # A cluster-wide default may also depend on the nodes.
     around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
     unread = {field for values in around for field in values} - read
     for entry in defaults():

@@ -44,7 +44,7 @@ def _below(condition: Condition, matrices: Mapping[str, Matrix], deployment: Dep
             for part in parts:
                 yield from _below(part, matrices, deployment, item)
         case Any(parts):
-            # What holds longest of those that hold; one that names no table holds as long as the facts are what they are.
+            # Take the passing alternative that lasts longest; one without a table never ends.
             explainer = Explainer(deployment, tuple(matrices.values()))
             holding = [part for part in parts if explainer.evaluate(part, item).truth is TRUE]
             each = [min(_below(part, matrices, deployment, item), key=_day, default=End(NEVER, None)) for part in holding]
@@ -70,7 +70,7 @@ def _day(end: End) -> str:
 
 def release_field(judged: Judged) -> str | None:
     """Return the field of the release that a clause is about."""
-    # What a clause requires says most; some name the release only in what they apply to.
+    # Prefer `requires`; some clauses name the release only in `applies`.
     reads = (fields_required(judged.clause, judged.pack), fields_read(judged.clause, judged.pack.matrices))
     releases = ("nodes.hypervisor_version", *(entry.field for entry in release_fields()), "nodes.os.release", "workload.release")
     return next((one for read in reads for one in releases if one in read), None)

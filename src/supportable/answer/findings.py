@@ -52,7 +52,7 @@ def failures(deployment: Deployment, failed: Iterable[Judged], judged: Sequence[
     """Return the requirements that fail, the worst first, each with an offer that lifts it or may lift it."""
     offers = [(one, one.clause.offer) for one in judged if one.clause.offer is not None and one.code != FAILED]
     nodes = deployment.listing("nodes")
-    # What is known of the nodes that were named is taken for all of them, as everywhere in the answer.
+    # As everywhere in the answer, assume that the listed nodes are all the nodes.
     whole = offers and nodes.items and not nodes.complete
     named = deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(complete=True)}) if whole else deployment
     found, failed = [], list(failed)
@@ -159,7 +159,7 @@ def _not_met(clause: Clause) -> str:
 def _why_failed(judged: Judged, looks: Looks) -> tuple[tuple[Read, ...], str | None]:
     """Return the facts behind a failed requirement, and the date on which their support ended."""
     clause, pack, deployment = judged.clause, judged.pack, looks.deployment
-    # Of the rows that list one node, the first to end rules it out; where rows lapse, it is listed until the last one does.
+    # For one node, the earliest matching row ends support; if rows lapse, the latest does.
     days: dict[tuple[str, str | None], list[str]] = {}
     for row in endings(clause, pack.matrices, deployment):
         days.setdefault((row.matrix, row.item), []).append(row.until)

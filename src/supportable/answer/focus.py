@@ -143,7 +143,7 @@ class Inspection:
         made = Outcome(pack.issuer, clause.part_of or clause.id, APPLIES, clause.says, provided=clause.provided)
         applies, requires = self._settled.looks.at(judged)
         reads = (*applies.reads, *requires.reads)
-        # That the nodes are all listed is assumed everywhere, and counts only for a rule on their number.
+        # A complete node list is always assumed, but matters only to a rule on the number of nodes.
         assumed = tuple(sorted(supposed_in(requires.reads) - (LISTINGS.keys() - _counted(judged))))
         # A pass by an assumption about the very thing that was asked about is no answer.
         guessed = tuple(field for field in assumed if field in fields or not fields)

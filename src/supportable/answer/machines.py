@@ -62,7 +62,7 @@ def with_life_cycle(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
 def is_machine(known: Deployment) -> bool:
     """Return whether nothing indicates a cluster. A typed question never counts, because it may mean a cluster without saying so."""
     service = known.fact(SERVICE)
-    # That an old system lacks a feature of clusters follows from its release alone.
+    # Ignore cluster features that are derived as absent from an old release alone.
     said = {field: value for field, value in known.values.items() if value is not False or all(rule.field != field for rule in rules())}
     return (
         len(known.listing("nodes").items) < 2
@@ -75,7 +75,7 @@ def is_machine(known: Deployment) -> bool:
 def _in_support(ground: Ground) -> Iterator[_Supported]:
     """Yield the system and the application with their end dates; nothing unless every stated release has one."""
     known = ground.known
-    # Rules on the life cycle of a system wait for the application, which may have rules of its own.
+    # An operating system's life-cycle rules need the application, which may have its own rules.
     known = known if PRODUCT in known.values else with_fact(known, PRODUCT, ANY_APPLICATION, source=SUPPOSED)
     if known.listing("nodes").items:
         known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})

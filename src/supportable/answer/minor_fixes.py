@@ -49,7 +49,7 @@ def fixes_ended(node: Values, ground: Ground, *, as_of: str) -> str:
     days = last_days(pack, number, minors)
     bought = node.get(BOUGHT, minors.editions.get(str(node.get(EDITION))))
     last = days.get(str(bought), days.get(minors.table))
-    # The data has no days for other offers.
+    # The data has no dates for other offers.
     if last is None or as_of <= last or (isinstance(bought, str) and bought not in minors.offers):
         return ""
     sold = joined([name_of(BOUGHT, one) for one, day in days.items() if as_of <= day], "or")

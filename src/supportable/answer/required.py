@@ -69,7 +69,7 @@ def _search(deployment: Deployment, group: Sequence[Waiting], ground: Ground) ->
     # The field with the fewest values first: a dead end shows early.
     fields.sort(key=lambda name: len(candidates[name]))
     tries = 0
-    # The values of its own fields by which a clause was not met: beside other values they would do no better.
+    # Partial assignments that failed a clause; they fail whatever the other fields are.
     dead_ends: list[Values] = []
 
     def below(so_far: Values, made: Deployment) -> Values | None:

@@ -98,10 +98,10 @@ class Places:
         if place == "end":
             return day_in_words(self.end) if self.end else None
         if place == "nodes":
-            # The nodes of a question have no names, and their numbers tell its asker nothing.
+            # The nodes in a question have only generated names, which mean nothing to the user.
             named = self.reads if self.deployment.name != QUESTION else ()
             return nodes_named(read.item for read in named if read.item is not None and read.field.startswith("nodes"))
-        # "Azure", not "Azure 2025": a version that was only supposed is not named.
+        # "Azure", not "Azure 2025": an assumed version is not shown.
         if place == "nodes.hypervisor_version" and all(is_supposed(one.fact(place)) for one in self.deployment.listing("nodes").items):
             return None
         values = [one.fact.value for one in self.reads if one.field == place and isinstance(one.fact, Known)] or self._known(place)

@@ -82,7 +82,7 @@ def suppose(known: Deployment, withdrawn: Collection[str] = ()) -> Supposed:
     made: dict[tuple[tuple[str, object], ...], Item] = {}
     items = []
     for node in nodes.items:
-        # Nodes of which the same is known are supposed to be the same, and worked out once.
+        # Nodes with the same known facts get the same defaults, computed once.
         alike = (*sorted(node.values.items(), key=lambda pair: pair[0]), *((name, None) for name in node.facts if name not in node.values))
         if alike not in made:
             made[alike] = _filled_node(node, known, withdrawn, entries)
@@ -96,7 +96,7 @@ def suppose(known: Deployment, withdrawn: Collection[str] = ()) -> Supposed:
             listings[name] = Listing(items=(), complete=True, reason="", sources=(SUPPOSED,))
             entries.setdefault(name, entry)
     whole = deployment_of(known.name, facts, listings, known.unattributed)
-    # A machine that is supposed to be physical has no hypervisor, either.
+    # Derive from the defaults too: a machine assumed to be physical has no hypervisor.
     return Supposed(with_usual(whole), entries, completed)
 
 
@@ -106,7 +106,7 @@ def _nodes(found: Listing, withdrawn: Collection[str], *, fewest: int) -> tuple[
         return found, False
     items = found.items or (Item(UNNAMED, {}, {}),)
     if len(items) < fewest:
-        # Those that are known stand for all.
+        # The known nodes represent the missing ones.
         items = Crowd(items, fewest)
     return Listing(items=items, complete=True, reason="", sources=(SUPPOSED,)), True
 
@@ -135,7 +135,7 @@ def _fill(
             facts |= wanted
             for name in wanted:
                 entries.setdefault(name, entry)
-            # What was supposed so far counts: a machine that is taken for physical has no hypervisor.
+            # Later defaults see the earlier ones.
             for values in around:
                 values.update(values_of(wanted))
 

@@ -97,7 +97,7 @@ def _whatever_runs(tried: Iterable[list[Failure]]) -> Sequence[Failure]:
             return []
         each.append(failed)
     usual, certain = each[0], max(map(_worst, each))
-    # A system past its end has ended; what is left of support belongs to an application, and none was named.
+    # Report an expired operating system: only specific applications extend its support, and none was named.
     if any(is_life_cycle(one.judged.pack) and one.level is _worst(usual) for one in usual):
         return usual
     return [one for one in usual if one.level >= certain]
@@ -108,7 +108,7 @@ def _whichever(known: Deployment, tried: Iterable[list[Failure]]) -> Sequence[Fa
     blamed = stated = set(known.values).union(*(one.values for one in known.listing("nodes").items)).difference(NAMING)
     each = []
     for failed in tried:
-        # Nobody means a release that has ended, or that does not go with what was named.
+        # Skip releases that are out of support or incompatible with what was stated.
         if any(one.stands and (is_life_cycle(one.judged.pack) or stated.isdisjoint(_reading(one))) for one in failed):
             continue
         blamed = blamed & {name for one in failed for name in _reading(one)}

@@ -53,7 +53,7 @@ def of_candidates(field: str, each: Mapping[str, Answer], unanswered: Answer) ->
     if not good:
         return unanswered
     whole = of_alternatives(good)
-    # Where the one that is left names its releases, these say it.
+    # If the only supported family already has a condition on its releases, add no second one.
     is_said = len(good) == 1 and any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
     only = () if is_said else (_only(field, joined(list(good), "or")),)
     return whole._replace(headline="", assumed=(*only, *whole.assumed), questions=unanswered.questions)
@@ -63,7 +63,7 @@ def of_releases(field: str, each: Mapping[str, Answer], *, in_support: int) -> A
     """Combine the answers for the compatible releases of a family, oldest first; `in_support` is how many were tried."""
     newest, found = list(each)[-1], {answer.status for answer in each.values()}
     if found <= REFUSED:
-        # The first fault that most releases have is what the question is about.
+        # Show the release whose first problem is shared by most releases.
         faults = Counter(clause for answer in each.values() for clause in {finding.clause for finding in answer.findings})
         release = max(reversed(list(each)), key=lambda release: faults[each[release].findings[0].clause])
         return _for_the_family(each[release], field, release, alike=faults[each[release].findings[0].clause] == in_support > 1)

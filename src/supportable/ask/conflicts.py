@@ -91,7 +91,7 @@ class Resolver:
         between = [self._between(left, right) for left, right in pairwise(sides)]
         is_list = all(words <= _LISTING for words in between) and len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
         if not (is_list and any(words & _EITHER for words in between)):
-            # Values with "or" between them are not there together.
+            # Values joined by "or" are not present at the same time.
             has_choice = any(words & _EITHER and words <= _LISTING for words in between)
             pairs = (pair for pair in self.pairs if (not pair.pair or field in pair.pair) and not (has_choice and pair.keeps == "both"))
             for pair in filter(self.context.allows, pairs):

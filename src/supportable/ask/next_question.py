@@ -102,11 +102,11 @@ def _text(asked: Asked, field: str) -> str:
 
 def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[Asked, str]]:
     for asked in (*_leading(answer, known), *answer.questions):
-        # What several facts are asked for together is asked one by one, and only those that somebody can say.
+        # Split a question about several facts, keeping only the fields that can be asked on their own.
         fields = [one for one in asked.fields if has_options(one) or written_question(one)] if len(asked.fields) > 1 else asked.fields
         left = [one for one in fields if one not in answers and one not in known]
         if left:
-            # What is known of the others stays, also where this one is answered by "nobody knows".
+            # Leave out the fields already known, so that "don't know" does not erase them.
             open_fields = tuple(one for one in asked.fields if one not in answers and one not in known)
             yield asked._replace(fields=open_fields), left[0]
 
@@ -128,7 +128,7 @@ def rule_waiting_for(judgement: Judgement, field: str) -> str:
     ]
     # A rule that asks for the fact says more than one that only applies by it.
     waiting = [one for one in waiting if field in fields_required(one.clause, one.pack)] or waiting
-    # One that applies only by facts which nobody gave is about another system.
+    # A rule that would apply only through unstated facts is about another system.
     waiting = [
         one
         for one in waiting
@@ -145,7 +145,7 @@ def _question(asked: Asked, field: str, known: Mapping[str, Value | _Absent], ju
         text=_text(asked, field),
         field=field,
         fields=asked.fields if has_options(field) else (field,),
-        # Who runs a product knows which it is.
+        # Users need no hint to find out which application they run.
         how="" if field == "workload.product" else how_to_find(field, judgement.deployment),
         kind=FIELDS[field].kind if field in FIELDS else "integer",
         choices=choices_for(field, known),

@@ -77,7 +77,7 @@ def with_asked_rule(judgement: Judgement) -> Judgement:
         passed = (passed or [Fine(rule.issuer, rule.clause, rule.text)]) if asked else [] if met else passed
     if not passed:
         return judgement
-    # Without findings nothing stands before it anyway.
+    # Without findings, the passed checks come first anyway.
     asked_about = rule.clause if answer.findings else None
     return judgement._replace(answer=answer._replace(fine=tuple(dict.fromkeys((*passed, *answer.fine))), asked_about=asked_about))
 

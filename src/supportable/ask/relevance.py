@@ -43,7 +43,7 @@ def may_decide(words: str, sentence: str) -> bool:
         return _follows(_MEANS, words, sentence=sentence)
     if any(not re.fullmatch("[a-z]{3,}", one) or is_turning(one) or one.startswith(tuple(word_list("subjects"))) for one in parts):
         return True
-    # Names in small letters: `zfs`, `drbd`.
+    # Lower-case names: `zfs`, `drbd`.
     if any(not re.search("[aeiouy]", one) for one in parts):
         return True
     return _follows(f"(?:{_MEANS}|{_HAVING})", words, sentence=sentence) and not _SMALL_WORDS.issuperset(parts)

@@ -60,7 +60,7 @@ def reply(
     """
     parsed = parse(words, question.as_of)
     question = parsed.of_its_day(question)
-    # A pack stays closed only by facts that hold for every system that is tried.
+    # A pack can be skipped only by facts that hold for every system that is tried.
     closed = len(parsed.systems) == 1 and not given and rule is None and parsed.cues.isdisjoint((WHICH, MOST_NODES))
     compiled = packs(question, parsed.deployment if closed else None)
     compiled = of_issuers(compiled, issuers) if issuers else compiled

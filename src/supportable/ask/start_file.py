@@ -45,7 +45,7 @@ def start_file(
     nodes = deployment.listing("nodes").items or (Item("node 1", {}, {}), Item("node 2", {}, {}))
     fewest = fewest_nodes(deployment.values)
     if fewest > 2 and not partial and not deployment.listing("nodes").complete:
-        # The list will count as whole, and each replica needs a node.
+        # The list will count as complete, and each replica needs a node.
         nodes = (*nodes, *(nodes[0]._replace(name=f"node {number + 1}") for number in range(len(nodes), fewest)))
     around = {**deployment.values, **nodes[0].values}
     shown = {field: value for field in asked for value in _likely(field, around)} | dict(examples or {})
@@ -64,14 +64,14 @@ def start_file(
     lines += ["uses:", *(f"  - {topic.removesuffix(': yes')}" for topic in used)] if used else []
     components = [found for item in deployment.listing(THIRD_PARTY).items if (found := listed(item.facts))]
     lines += [f"{THIRD_PARTY}:", *(f"  - {_component(found)}" for found in components)] if components else []
-    # A list that is written counts as whole.
+    # A list in a file counts as complete unless it is marked partial.
     is_partial = partial and not deployment.listing("nodes").complete
     if is_partial:
         lines += ["nodes:", f"{'  partial: true':<{WIDTH}}# `false` once every node has its entry", "  items:"]
     else:
         lines.append("nodes:" if deployment.listing("nodes").complete else f"{'nodes:':<{WIDTH}}# all of them, one entry each")
     for number, node in enumerate(nodes):
-        # What is to be answered for every node is asked at the first.
+        # Questions about every node are shown only on the first.
         lines += [f"  - name: {_text(node.name)}", *_lines(_tree("nodes", node.values, asked if number == 0 else {}, shown), 4)]
     return "\n".join(lines) + "\n"
 

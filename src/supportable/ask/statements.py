@@ -92,7 +92,7 @@ def statements_in(typed: str) -> Statements:
     families = _families([name for name in named if len(name.meanings) > 1])
     doubtful = [(match.taken[0], match.taken[-1] + 1) for phrase, match in chosen if phrase.unknown]
     doubtful += [(name.first, name.last) for name in named if len(name.meanings) > 1 and not _families([name])]
-    # A denial of nothing that was recognised stays a word to understand.
+    # A negation that applies to nothing recognised is itself unrecognised.
     loose = {place for first, last in cues.get(DENIES_NEXT, ()) for place in range(first, last)}
     loose -= {place for _, match in chosen for place in match.taken}
     accounted = (hidden - loose).union(*(context.accounted_for(phrase) for phrase, _ in chosen))

@@ -109,10 +109,10 @@ class Engine:
                 each = each or {release: answer}
                 break
             each = {release: answer, **each}
-            # A product of old times ran on the systems of its time, and no document speaks of it on later ones.
+            # Keep going for an old product: no document covers it on later systems.
             if len(each) >= RELEASES_MAX and any(other.status != NOT_COVERED for other in each.values()):
                 break
-        # Nobody means a system that the product does not run on, while there is another.
+        # Ignore systems that the product does not run on, if any other remains.
         fitting = {release: answer for release, answer in each.items() if self.pairings.isdisjoint(own.clause for own in answer.findings)}
         whole = of_releases(field, (fitting if field == SYSTEM else each) or each, in_support=len(each))
         if len(each) > 1:

@@ -60,7 +60,7 @@ def time_asked(text: str, today: str) -> Time | None:
     for sentence in [one for one in sentences if asks(one)] or sentences[-1:]:
         for found in (*_NAMED.finditer(sentence), *_AHEAD.finditer(sentence)):
             before = sentence[: found.start()]
-            # A day that the calendar does not have stays not understood.
+            # An invalid date stays unrecognised.
             with suppress(ValueError):
                 day = (_ahead if "unit" in found.re.groupindex else _named)(found, date.fromisoformat(today), before=before)
                 if day is not None and (_THEN.match(before) or not _DATING.search(before)):
@@ -123,7 +123,7 @@ def _ahead(found: re.Match[str], today: date, *, before: str) -> date | None:
     unit, count = (found["next"] or found["unit"]).casefold(), (found["count"] or "a").casefold()
     if found["next"] and unit == "year":
         return date(today.year + 1, 12, 31)
-    # The next summer has come within a year, on either half of the earth.
+    # "Next summer" is within a year, in either hemisphere.
     months = (int(count) if count.isdecimal() else NUMBERS.get(count, 1)) * (1 if unit == "month" else 12)
     years, month = divmod(today.month - 1 + months, 12)
     last = _last(today.year + years, month + 1)

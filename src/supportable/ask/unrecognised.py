@@ -98,12 +98,12 @@ def _care(read: Statements, system: Resolved) -> dict[Span, _Care]:
         _BACK.search(question),
     )
     named = len(asked - {"workload.product", "nodes.virtual"})
-    # "Is this release supported?" asks about all that was told.
+    # "Is this release supported?" refers to the whole text.
     is_whole = named > 1 or (named == 1 and (END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", question)))
     last = next((span for span, following in pairwise(sentences) if following in asking), None)
 
     def care(span: Span) -> _Care:
-        # What somebody means to do is asked about, too.
+        # A stated plan is part of the question.
         wished = _WISH.search(text, *span)
         if span not in asking and not points_back and (has_a_point or (is_whole and not wished)):
             return _Care.RELEVANT if _PARTS.search(text, *span) else _Care.NONE

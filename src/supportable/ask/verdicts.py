@@ -42,7 +42,7 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
     engine = Engine(packs, question)
     answer = _of_systems(systems, parsed, engine)
     if answer.status == NOT_COVERED and len(answer.involved) > 1 and (vendor := _addressed(parsed.text, answer.involved)):
-        # Only another vendor may be silent. Its no would have counted.
+        # The gap may be another vendor's only. A failure by that vendor would already have counted.
         own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status in (SUPPORTED, *REFUSED):
             answer = _with_note(own, f"Not covered by the other vendors' documents: {answer.not_covered[0]}")._replace(about=POINT)
@@ -80,7 +80,7 @@ def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
         return looked_up
     answer = engine.meant(deployment, system.candidates)
     if answer.status == OPEN and not answer.findings and any(asked.fields[0] in _IDENTITY for asked in answer.questions):
-        # A release, and nothing that it runs on or with: whether that is supported is a question about its days.
+        # A release without any platform: the question is about its life cycle.
         looked_up = product_alone(system, answer, engine) if system.alone is not None else None
         looked_up = looked_up or (life_cycle(engine.judged(deployment)) if "?" in parsed.text else None)
         answer = looked_up or answer

@@ -36,7 +36,7 @@ def which(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
     release = deployment.values.get("workload.release")
     if product not in FIELDS["workload.release"].family_names or (release is None) == (system is None):
         return None
-    # The tables know pairs alone; with more facts each release has to be judged whole.
+    # The tables only list pairs; with more facts, each release needs a full check.
     stated = [words for words in deployment.words if not words.implied]
     if any(not words.fields or not all(name.endswith(_OF_A_PAIR) for name, _ in words.fields) for words in stated):
         return None
@@ -71,7 +71,7 @@ def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> Judged | Non
     ruled_out = [one for one in ground.run(deployment) if one.code == FALSE and can_answer(product_on_system(), one.clause, one.pack)]
     if ruled_out:
         return ruled_out[0]
-    # Where only an update is open that nobody asked about, the table lists the pair all the same.
+    # If only an unstated update is undecided, the table still lists the pair.
     listed = [one for one in settle(ground).judged if one.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
     return next((one._replace(code=TRUE) for one in listed if can_answer(product_on_system(), one.clause, one.pack)), None)
 

@@ -114,7 +114,7 @@ class Interview(Dialogue):
         try:
             self.before = file.read_bytes().decode() if file.exists() else None
         except UnicodeDecodeError:
-            # It was read, but what is edited in place has to be UTF-8.
+            # The file was readable, but editing in place needs UTF-8.
             self.file, self.before = free_name(file), None
 
     def _keep(self, advice: Advice) -> None:
@@ -134,13 +134,13 @@ class Interview(Dialogue):
         try:
             made = rewritten(self.before, self.file.name, changes)
         except SupportableError as error:
-            # What cannot be edited in place stays as it is, and no answer is lost.
+            # Leave a file that cannot be edited unchanged, and save the answers to a new one.
             self.file, self.before = free_name(self.file), None
             self.say(f"{error.message}; your answers are saved in {self.file}\n")
             self._keep(advice)
             return
         for one in self.asked:
-            # The question that stood there as a comment has its answer now.
+            # Remove the commented-out question, which is now answered.
             made = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(one.text)}\n", "", made)
         save_text(self.file, made, self.file.stat())
 

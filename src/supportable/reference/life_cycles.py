@@ -152,7 +152,7 @@ def _required(clause: Clause) -> list[str]:
 
 def _ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_End]:
     for matrix in pack.matrices:
-        # Where several requirements read one table, the one that leaves least is about the release by itself.
+        # If several requirements read one table, the most severe is the one about the release itself.
         readers = [clause for clause in pack.clauses if matrix.id in _required(clause)]
         if readers:
             clause = max(readers, key=lambda reader: pack.tier_rank(reader.caps or ""))
@@ -167,7 +167,7 @@ def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_En
         minor = minor_releases(family)
         if minor is not None and (table := f"{minor.document}.{minor.table}") in tables:
             clause = next(clause for clause in pack.clauses if table in matrices_read(clause))
-            # That a minor release gets no more fixes is no phase of support.
+            # The end of fixes for a minor release does not start a support phase.
             tier = pack.tiers[-1]._replace(level=Level.UNSUPPORTED)
             for row in tables[table]:
                 product = f"{_family_name(_SYSTEM, family)}, minor releases"
@@ -206,7 +206,7 @@ def _named(row: Row, matrix: Matrix, fixed: Mapping[str, Value]) -> Iterator[tup
         yield product, f"{product} {row.id}".strip(), facts, row.id
     elif field is not None:
         listed = cells.get(field)
-        # An update that is none goes without saying beside another that is named.
+        # Omit "no update" if another update is named.
         named = [name for name in cells if name != field and (facts.get(name) or isinstance(cells[name], Order))]
         updates = [cell_in_words(cells[name]) for name in named] or [f"({cell_in_words(cells[name])})" for name in cells if name != field]
         for value in [str(value) for value in listed.values] if isinstance(listed, Is) else [str(facts[field])]:
@@ -234,7 +234,7 @@ def _fits(row: Row, release: _End | Release) -> bool:
 def _release(ends: Sequence[_End], early: Sequence[Row], on_sale: Sequence[tuple[str, Row]]) -> Release:
     ordered = sorted(ends, key=lambda end: end.until or _NEVER)
     first, facts = ordered[0], ordered[0].facts
-    # The day of a release is not that of its later service pack.
+    # A service pack has its own release date.
     updates = {field for field, value in facts.items() if isinstance(value, int) and value}
     before = [row.dates.until for row in early if _fits(row, first) and updates <= {cell.field for cell in row.cells if cell}]
     last_before = max(filter(None, before), default=None)

@@ -52,7 +52,7 @@ def prose(text: str) -> str:
     """
     parts: list[Piece] = []
     for piece in (one for given in pieces(text) for one in ([given] if given.code else _linked(given.text))):
-        # Two code spans side by side would melt into another one.
+        # Two adjacent code spans would be parsed as a different one.
         if piece.code and parts and parts[-1].code:
             parts[-1] = Piece(parts[-1].text + piece.text, True)
         elif piece.text:

@@ -152,13 +152,13 @@ def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
         if not opinion.applies:
             then = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{_more(names)}"
         yield from filled(then, width, 4, 6)
-    # Those first that leave least, then those that wait for fewest facts.
+    # Most severe first, then those that need the fewest facts.
     against = sorted((one for one in opinion.open if one.against), key=lambda one: (-_DEPTH.get(one.leaves, 0), len(one.missing)))
     if len(opinion.open) > open_max:
         names = [reason.clause for reason in opinion.open]
         told = ", ".join(names) if opinion.applies else f"{', '.join(names[:TELLING_MAX])}{_more(names, TELLING_MAX)}"
         yield from filled(f"{len(names)} rules not checked (`--format markdown` has what each needs): {told}", width, 2, 4)
-        # What somebody looked at and could not settle is told all the same.
+        # Still show the facts that the evidence mentioned but did not settle.
         doubtful = dict.fromkeys(gap for reason in opinion.open for gap in reason.missing if gap.reasons)
         yield from _missing(tuple(doubtful), width)
         yield from _against(against, width)
@@ -232,5 +232,5 @@ def _judged(page: Report, width: int) -> Iterator[str]:
     yield from filled(f"read: {read_in_words(page.read, page.silent)}", width, 0, 2)
 
 
-# What is shown only of issuers that surely have a say, where there are several.
+# With several vendors, these sections are shown only for those whose rules certainly apply.
 _LATER = (_recommended, _duties, _not_claimed)

@@ -96,7 +96,7 @@ class Search:
                 to_hit += self._needed_alone(whole, rest) if len(to_hit) == 1 else []
         except _OutOfBudget:
             return DecidingFacts(self.unknown, False, self._left_open())
-        # All that is unknown decides; nothing is left to look into but what may stay open.
+        # Every unknown fact is needed; only the ambiguous clauses remain to be found.
         return DecidingFacts(self.unknown, True, self._left_open())
 
     def _left_open(self) -> tuple[str, ...]:

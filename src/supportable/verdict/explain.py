@@ -101,7 +101,7 @@ class MatrixIndex:
             return 0, self.filled[number]
         known = self.cells[number]
         found = known.get(value)
-        # Kept in a name of its own: another thread may empty the table.
+        # Use the local variable: another thread may clear the cache.
         if found is None:
             truths = [
                 (row, holds(cell, value)) for row, one in enumerate(self.matrix.rows) for cell in [one.cells[number]] if cell is not None
@@ -323,7 +323,7 @@ class _ExplainWriter(Writer):
             return self.known[condition]
         part = self._written(condition, depth)
         if depth == 1:
-            # What is written at the outermost level has run whenever it is met again.
+            # Top-level code always runs, so its result can be reused later.
             self.known[condition] = part
         return part
 

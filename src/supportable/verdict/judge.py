@@ -92,7 +92,7 @@ class _LateFinding(Finding):
 def _findings(deployment: Deployment, pack: Pack, outcomes: Outcomes, errors: Mapping[int, str]) -> tuple[Finding, ...]:
     explainer = Explainer(deployment, pack.matrices)
     explained = None if errors else explanation_of(pack).explain(explainer)
-    # Without a call of `__init__` and a tuple of values for each, which would cost as much as to explain them.
+    # Bypass `__init__`: calling it for each finding would cost as much as explaining them.
     kind = _LateFinding if explained is None else Finding
     found = tuple(map(object.__new__, repeat(kind, len(pack.clauses))))
     for one, clause, code in zip(found, pack.clauses, outcomes.outcomes, strict=True):
@@ -157,7 +157,7 @@ class Verdict:
             (waived.pack, ends_of(waived.pack, outcomes.outcomes, outcomes.applies))
             for waived, (_, outcomes, _) in zip(self._waived, self._parts, strict=True)
         ]
-        # Where nothing that could apply is left to fail, the documents still do not say nothing.
+        # The documents still apply, even if waivers leave nothing that can fail.
         return merged_ends(runs) or (plain[0], plain[0], False)
 
     @property

@@ -161,7 +161,7 @@ class _Judging:
 
     def days(self) -> list[str]:
         """Return the days to judge: the first one asked about, or the day before anything is known, and each on which anything changes."""
-        # `NO_DAY` stands for "no day at all", which has rules of its own.
+        # `NO_DAY` means "no date" and is handled separately.
         found = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DAY}
         start = self.asked.since or day_from(min(found, default=self.asked.as_of), -1)
         return [start, *sorted(day for day in found if day > start and self.asked.has(day))]

@@ -146,7 +146,7 @@ def _behind(before: Moment, after: Moment) -> set[tuple[str, str]]:
         found = surely[0] ^ surely[1]
     if found:
         return found
-    # Nothing moved an end: the documents began or ceased to speak, or another grade of one level was left.
+    # Neither bound moved: the documents started or stopped applying, or the tier changed within one level.
     other = {name for name in {*left[0], *left[1]} if left[0].get(name) != left[1].get(name)}
     grades = {tier.id for one in verdicts for tier in (one.best_tier, one.worst_tier) if tier is not None}
     counting = {name for name in other for one in left if name in one and one[name].counts and one[name].caps in grades}

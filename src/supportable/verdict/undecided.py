@@ -40,7 +40,7 @@ class _Remainder(NamedTuple):
         if len(runs) < 2:
             ends = _joined(self.settled, runs[0]) if runs else self.settled
             return runs, ends, ends
-        # Both readings have as many clauses.
+        # Both readings have the same number of clauses.
         shared = self.settled if len(runs) == 2 else _joined(self.settled, runs[0])
         return runs, _joined(shared, runs[-2]), _joined(shared, runs[-1])
 
@@ -133,7 +133,7 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
             readers.setdefault(name, set()).add(number)
     domain = domains([(clause, one.pack.matrices) for one in rest for clause in one.unknown], asked)
     search = Search(unknown, domain, look, lambda slot: frozenset(readers.get(slot[0], ())), may_be_open)
-    # A look costs as much as there are items to look at: the bound is on work, not on looks.
+    # A probe's cost grows with the number of items, so scale the limit to bound the total work.
     items = sum(len(one.items) for one in asked.listings.values())
     search.tests_at_most = max(TESTS_MIN, search.tests_at_most * ITEMS_FREE // max(items, ITEMS_FREE))
     return search
