@@ -43,10 +43,10 @@ def test_every_way_in_comes_to_the_same_answer(advisor, tmp_path):
         read_evidence([path]),
     ]
 
-    answers = [advisor.check(one, as_of=DAY) for one in ways]
+    answers = [advisor.check(way, as_of=DAY) for way in ways]
 
-    assert {one.judgement.deployment.name for one in answers} == {"file server"}
-    assert {(one.answer.status, one.answer.headline, one.answer.findings[0].clause) for one in answers} == {
+    assert {answer.judgement.deployment.name for answer in answers} == {"file server"}
+    assert {(answer.answer.status, answer.answer.headline, answer.answer.findings[0].clause) for answer in answers} == {
         ("not-supported", "Not supported by Red Hat: Fencing (STONITH) is switched off", "article-2881341.fencing-enabled")
     }
 
@@ -58,14 +58,14 @@ def test_names_of_files_stand_in_the_facts_as_they_were_given():
     reading = read_files({"a/etc/corosync/corosync.conf": conf}, name="Mail Berlin")
 
     assert reading.deployment.name == "Mail Berlin"
-    assert {one.file for fact in reading.deployment.facts.values() for one in fact.sources} == {"a/etc/corosync/corosync.conf"}
+    assert {source.file for fact in reading.deployment.facts.values() for source in fact.sources} == {"a/etc/corosync/corosync.conf"}
 
 
 def test_bytes_beyond_the_limit_are_left_and_named():
     """A server can say how much it reads."""
     reading = read_files({"a.txt": b"x" * 900, "b.txt": b"x" * 900}, bytes_max=1_000)
 
-    assert "limit of 1000 bytes" in " ".join(one.reason for one in reading.unread)
+    assert "limit of 1000 bytes" in " ".join(unread.reason for unread in reading.unread)
 
 
 def test_all_mistakes_in_values_are_named_at_once_with_their_pointers():
@@ -73,18 +73,18 @@ def test_all_mistakes_in_values_are_named_at_once_with_their_pointers():
     with pytest.raises(SupportableError) as caught:
         deployment_from({"clutser": {}, "nodes": [{"name": "a", "os": 9.10}]})
 
-    assert [one.place.file for one in caught.value.problems if one.place] == ["/nodes/0/os"]
+    assert [problem.place.file for problem in caught.value.problems if problem.place] == ["/nodes/0/os"]
     with pytest.raises(SupportableError) as caught:
         deployment_from({"clutser": {}, "nodes": [{"name": "a", "virtual": "perhaps"}]})
 
-    assert [one.place.file for one in caught.value.problems if one.place] == ["/clutser", "/nodes/0/virtual"]
+    assert [problem.place.file for problem in caught.value.problems if problem.place] == ["/clutser", "/nodes/0/virtual"]
 
 
 def test_what_is_not_known_is_never_none():
     """`None` adds no fact, `"none"` says that it is not there."""
     made = deployment_from({"nodes": [{"name": "a", "hypervisor": None}, {"name": "b", "hypervisor": "none"}]})
 
-    assert [dict(one.values).get("nodes.virtual") for one in made.listing("nodes").items] == [None, False]
+    assert [dict(node.values).get("nodes.virtual") for node in made.listing("nodes").items] == [None, False]
 
 
 def test_questions_lead_to_an_answer_and_never_come_back(advisor):
@@ -116,7 +116,7 @@ def test_what_was_taken_for_ordinary_can_be_corrected(advisor):
     corrected = advisor.ask("RHEL 9 HA cluster", answers={"cluster.fencing_enabled": False}, as_of=DAY)
     other = advisor.ask("RHEL 9 HA cluster", answers={"nodes.os.release": "SLES 15 SP7"}, as_of=DAY)
 
-    assert any("cluster.fencing_enabled" in one.fields for one in supposed.answer.assumed)
+    assert any("cluster.fencing_enabled" in assumption.fields for assumption in supposed.answer.assumed)
     assert corrected.answer.status == "not-supported" and other.answer.involved == ("suse",)
 
 
@@ -135,10 +135,10 @@ def test_threads_get_what_one_gets(advisor):
     """Several threads ask about several days at once and come to the answers that one thread comes to."""
     asked = [(words, f"2026-12-{day}") for words in ("RHEL 9 cluster", "Exchange 2019 DAG", "SLES 15 SP6 HA cluster") for day in (10, 20)]
 
-    def ask(one: tuple[str, str]) -> str:
-        return advisor.ask(one[0], as_of=one[1]).render(full=True)
+    def ask(pair: tuple[str, str]) -> str:
+        return advisor.ask(pair[0], as_of=pair[1]).render(full=True)
 
-    alone = [ask(one) for one in asked]
+    alone = [ask(pair) for pair in asked]
     with ThreadPoolExecutor(4) as threads:
         assert list(threads.map(ask, asked * 2)) == alone * 2
 

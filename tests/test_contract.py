@@ -30,7 +30,7 @@ def test_the_contract_is_there(shared):
 @pytest.mark.parametrize("name", NAMES)
 def test_case(name, command, tmp_path):
     """Each case of the contract gets the answer that the contract expects, and the exit code that follows from it."""
-    case = next(one for one in yaml.safe_load(CASES.read_text()) if one["name"] == name)
+    case = next(case for case in yaml.safe_load(CASES.read_text()) if case["name"] == name)
     file = tmp_path / "deployment.yaml"
     file.write_text(deployment_text(name))
     documents = [part for document in case["documents"] for part in ("--document", document)]

@@ -107,7 +107,7 @@ def prepared(paths: Sequence[Path | str], question: Question, *, closed: bool = 
 def with_packs(reading: Reading, compiled: list[Compiled], question: Question) -> Prepared:
     """Combine evidence that was read with the packs to check it against."""
     compiled = list(for_topics(compiled, reading.deployment))
-    standings = status_of(reading.waivers, [one.pack for one in compiled], reading.deployment.name, question)
+    standings = status_of(reading.waivers, [compiled_pack.pack for compiled_pack in compiled], reading.deployment.name, question)
     return Prepared(
         deployment=reading.deployment,
         compiled=compiled,
@@ -164,7 +164,7 @@ def one_line(judgement: Judgement) -> str:
         return f"{printable(judgement.deployment.name)}: nothing to check: no facts were found\n"
     from supportable.verdict.words import answer
 
-    told = [f"{issuer_name(one.issuer)}: {answer(one).lower()}" for one in judgement.verdicts if one.applies]
+    told = [f"{issuer_name(verdict.issuer)}: {answer(verdict).lower()}" for verdict in judgement.verdicts if verdict.applies]
     return f"{printable(judgement.deployment.name)}: {'; '.join(told) or 'nothing to check'}\n"
 
 

@@ -255,7 +255,7 @@ def test_without_a_life_cycle_only_known_releases_are_supported(around, key, nam
     """The answer names the newest one that it knows."""
     found = {version: answer({**WINDOWS, **around, key: f"{name} {version}"}) for version in (*real, *invented)}
 
-    assert [version for version, one in found.items() if one.status == "supported"] == real
+    assert [version for version, result in found.items() if result.status == "supported"] == real
     assert all(found[version].status == "not-covered" and "The newest one known" in found[version].headline for version in invented)
 
 

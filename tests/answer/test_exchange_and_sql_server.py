@@ -20,7 +20,7 @@ def answer(release, system="Windows Server 2022", *, day=DAY, cluster="none", **
 
 
 def failed(found):
-    return {one.clause for one in found.findings}
+    return {finding.clause for finding in found.findings}
 
 
 @pytest.mark.parametrize("service", ["none", "mscs"])
@@ -45,9 +45,9 @@ def test_exchange_needs_a_writable_domain_controller(release, service):
 def test_synchronous_replicas_have_a_limit(year, system, service, most):
     """The last number that the vendor allows for a release and system passes, and the next fails."""
     group = {"cluster": {"service": service}, "topology": "availability-group"}
-    within, beyond = (failed(answer(f"sql-server-{year}", system, **group, synchronous_replicas=one)) for one in (most, most + 1))
+    within, beyond = (failed(answer(f"sql-server-{year}", system, **group, synchronous_replicas=number)) for number in (most, most + 1))
 
-    assert [one.partition(".")[2] for one in beyond - within] == ["synchronous-replicas"]
+    assert [clause.partition(".")[2] for clause in beyond - within] == ["synchronous-replicas"]
 
 
 @pytest.mark.parametrize(
@@ -63,7 +63,7 @@ def test_synchronous_replicas_have_a_limit(year, system, service, most):
 )
 def test_an_update_that_does_not_exist_is_no_yes(release, field, real, invented):
     """The answer asks whether there is such an update, where a real one is supported."""
-    good, bad = (answer(release, day="2025-09-01", **{field: one}) for one in (real, invented))
+    good, bad = (answer(release, day="2025-09-01", **{field: update}) for update in (real, invented))
 
     assert (good.status, bad.status) == ("supported", "not-covered")
     assert "Is there such an update?" in " ".join(bad.not_covered)
@@ -72,7 +72,7 @@ def test_an_update_that_does_not_exist_is_no_yes(release, field, real, invented)
 @pytest.mark.parametrize(("day", "oldest"), [("2021-07-01", 9), ("2023-01-01", 11), ("2025-03-01", 14), ("2025-09-01", 14)])
 def test_two_updates_of_exchange_2019_are_in_support_on_any_day(day, oldest):
     """The update before the previous one fails, by one clause."""
-    good, bad = (answer("2019", "Windows Server 2019", day=day, cumulative_update=one) for one in (oldest, oldest - 1))
+    good, bad = (answer("2019", "Windows Server 2019", day=day, cumulative_update=number) for number in (oldest, oldest - 1))
 
     assert (good.status, bad.status, len(bad.findings)) == ("supported", "not-supported", 1)
 
@@ -82,13 +82,13 @@ def test_an_ended_service_pack_of_windows_names_its_day(pack, day, end):
     """Each service pack of Windows Server 2003 R2 ends on a day of its own."""
     found = answer("sql-server-2008", f"Windows Server 2003 R2 SP{pack}", day=day)
 
-    assert any(end in one.text for one in found.findings)
+    assert any(end in finding.text for finding in found.findings)
 
 
 @pytest.mark.parametrize("year", ["2016", "2017", "2019", "2022", "2025"])
 def test_upgrades_are_answered_as_their_clause_says(year):
     """The releases that an upgrade may start from are those in the sentence that is cited for it."""
-    says = next(one.says for pack in shipped_packs() for one in pack.clauses if one.id == f"sql-server-{year}-upgrades.in-place")
+    says = next(clause.says for pack in shipped_packs() for clause in pack.clauses if clause.id == f"sql-server-{year}-upgrades.in-place")
     sources = re.findall(r"20\d\d(?: R2)?(?: SP\d)?", says.partition(" over ")[2].partition(".")[0])
 
     def status(source):
@@ -196,10 +196,10 @@ def test_replicas_of_two_releases_are_not_supported(system, service):
 
 def test_a_question_about_sles_is_told_where_sql_server_runs():
     """Nobody means SLES 16, which no release has; the service packs that the table names stand in the answer, or in what was looked for."""
-    any_release, newest = (ADVISOR.ask(f"SQL 2022 AG on {one}", as_of=DAY, known=DAY).answer for one in ("SLES", "SLES 15 SP7"))
+    any_release, newest = (ADVISOR.ask(f"SQL 2022 AG on {system}", as_of=DAY, known=DAY).answer for system in ("SLES", "SLES 15 SP7"))
 
     assert "SP1 to SP4" in any_release.headline
-    assert any("ends with SP4" in one for one in newest.looked_for)
+    assert any("ends with SP4" in text for text in newest.looked_for)
 
 
 def test_mount_points_are_left_open_with_the_reason():
@@ -227,7 +227,7 @@ GUEST = {**WINDOWS, "hypervisor": "hyper-v"}
 
 
 def checked(facts, node, count=2):
-    return ADVISOR.check({**facts, "nodes": [{"name": f"n{one}", **node} for one in range(count)]}, as_of=DAY, known=DAY).answer
+    return ADVISOR.check({**facts, "nodes": [{"name": f"n{number}", **node} for number in range(count)]}, as_of=DAY, known=DAY).answer
 
 
 @pytest.mark.parametrize(
@@ -353,7 +353,7 @@ CCR, SCC = "cluster-continuous-replication", "single-copy-cluster"
 def test_exchange_2007_on_windows_server_2008_goes_by_validation(topology, count, cluster, node, status):
     """Nobody is asked for a catalogue that lists no such cluster; what is not covered names a document."""
     workload = {"product": "exchange-server", "release": "2007", "topology": topology}
-    nodes = [{"name": f"n{one}", "os": "Windows Server 2008", **node} for one in range(count)]
+    nodes = [{"name": f"n{number}", "os": "Windows Server 2008", **node} for number in range(count)]
     found = ADVISOR.check({"workload": workload, "cluster": {"service": "mscs", **cluster}, "nodes": nodes}, as_of="2011-06-30", known=DAY)
 
     assert found.answer.status == status

@@ -11,16 +11,16 @@ import yaml
 
 FOLDER = Path(__file__).parents[3] / "shared" / "findings" / "inputs"
 EXPECTED = yaml.safe_load((FOLDER / "expected.yaml").read_text()) if FOLDER.is_dir() else {}
-CASES = [one for part in ("answers", "knowledge", "cases") for one in EXPECTED.get(part, ()) if {"status", "levels"} & set(one)]
+CASES = [case for part in ("answers", "knowledge", "cases") for case in EXPECTED.get(part, ()) if {"status", "levels"} & set(case)]
 DAY = "2026-12-18"
 
 
-@pytest.mark.parametrize("case", CASES, ids=[one["run"] for one in CASES])
+@pytest.mark.parametrize("case", CASES, ids=[case["run"] for case in CASES])
 def test_an_input_leads_to_what_is_expected_of_it(case, command):
     """The status of the answer is the one that is named, and both ends of the strict verdict are among the levels that are right."""
     days = [word for flag in ("--as-of", "--known") if flag not in case["run"] for word in (flag, DAY)]
     report = json.loads(command(*shlex.split(case["run"]), *days, "--format", "json", cwd=FOLDER).stdout)
-    ends = {one["issuer"]: {one["worst"], one["best"]} for one in report["verdicts"]}
+    ends = {verdict["issuer"]: {verdict["worst"], verdict["best"]} for verdict in report["verdicts"]}
 
     assert report["answer"]["status"] == case.get("status", report["answer"]["status"])
     assert {issuer: ends[issuer] for issuer, right in case.get("levels", {}).items() if not ends[issuer] <= set(right)} == {}

@@ -51,7 +51,7 @@ def test_what_is_ordinary_breaks_no_clause_for_the_newest_release(system, worklo
     found = advice(system, workload, node=node, nodes=3 if workload and system.startswith("RHEL") else 2)
     nested = ["nested-virtualization.hosts-of-clusters"] if node and workload == {"product": "hyper-v"} else []
 
-    assert (settle(ground_of(found.judgement)).asked, [one.clause for one in found.answer.findings]) == (frozenset(), nested)
+    assert (settle(ground_of(found.judgement)).asked, [finding.clause for finding in found.answer.findings]) == (frozenset(), nested)
 
 
 @pytest.mark.parametrize("year", ["2005", "2008", "2008-r2", "2012", "2014", "2016"])
@@ -59,7 +59,7 @@ def test_a_release_whose_every_service_pack_has_ended_has_ended(year):
     """Nobody is asked for a service pack that could change nothing."""
     found = advice("Windows Server 2016", sql_server(year)).answer
 
-    assert "endoflife-mssqlserver.within-life-cycle" in [one.clause for one in found.findings]
+    assert "endoflife-mssqlserver.within-life-cycle" in [finding.clause for finding in found.findings]
 
 
 @pytest.mark.parametrize("known", ["2024-01-01", "2026-10-01"])
@@ -69,7 +69,7 @@ def test_what_has_ended_is_not_supported_by_what_was_known_earlier(system, workl
     found = advice(system, workload, day="2026-10-01", known=known).answer
 
     assert found.status != "supported"
-    assert known < "2026" or any("ended" in one.text for one in found.findings)
+    assert known < "2026" or any("ended" in finding.text for finding in found.findings)
 
 
 @pytest.mark.parametrize(
@@ -137,7 +137,7 @@ def test_a_fact_that_a_vendor_rules_out_is_never_supported(system, workload, fac
 
 def test_a_count_is_asked_for_in_a_sentence_of_its_own():
     """ "How many" before the meaning of a field is no English."""
-    assert [one for one in FIELDS if not FIELDS[one].question and question_of(one).startswith(("How many", "Please say"))] == []
+    assert [field for field in FIELDS if not FIELDS[field].question and question_of(field).startswith(("How many", "Please say"))] == []
 
 
 @pytest.mark.parametrize("host", [2016, 2019, 2022, 2025])
@@ -195,7 +195,7 @@ def test_sql_servers_own_policy_speaks_for_its_cluster_software(topology):
     """A clause that names a question is cited before one that only reads its field."""
     fine = advice("Windows Server 2022", sql_server(2022, topology)).answer.fine
 
-    assert [one.clause for one in fine if one.text.startswith("SQL Server is supported on")] == ["kb327518.own-cluster-service"]
+    assert [check.clause for check in fine if check.text.startswith("SQL Server is supported on")] == ["kb327518.own-cluster-service"]
 
 
 def test_an_answer_holds_until_the_first_row_that_lists_it_ends():
@@ -216,7 +216,9 @@ def test_azure_local_outside_its_catalogue_is_no_yes():
 @pytest.mark.parametrize(("product", "releases"), [("postgresql", ("16", "17")), ("mariadb", ("10.11", "11.4"))])
 def test_different_releases_of_a_database_are_no_yes_from_silence(product, releases):
     """Where no clause compares the nodes' releases, the answer names that question."""
-    nodes = [{"name": one, "os": "RHEL 9", "workload_release": f"{product}-{one}"} for one in releases]
+    nodes = [{"name": release, "os": "RHEL 9", "workload_release": f"{product}-{release}"} for release in releases]
     facts = {"workload": {"product": product, "release": f"{product}-{releases[0]}"}, "cluster": {"service": "pacemaker"}, "nodes": nodes}
 
-    assert [one for one in ADVISOR.check(facts, as_of=DAY, known=DAY).answer.not_covered if "different releases of the product" in one]
+    assert [
+        entry for entry in ADVISOR.check(facts, as_of=DAY, known=DAY).answer.not_covered if "different releases of the product" in entry
+    ]

@@ -22,7 +22,7 @@ def answer():
     @cache
     def once(pairs, issuers):
         made = deployment(dict(pairs))
-        verdicts = judge(made, [one for one in packs if issuers is None or one.pack.issuer in issuers])
+        verdicts = judge(made, [pack for pack in packs if issuers is None or pack.pack.issuer in issuers])
         return answer_of(Judgement(made, verdicts, DAY, DAY)), verdicts
 
     return lambda facts, issuers=None: once(tuple(sorted(facts.items(), key=lambda pair: pair[0])), issuers)
@@ -31,7 +31,7 @@ def answer():
 def known_fields(facts):
     """The fields that are known of a deployment or of its nodes, what follows from others included."""
     made = deployment(facts)
-    return set(made.values).union(*(one.values for one in made.listing("nodes").items))
+    return set(made.values).union(*(node.values for node in made.listing("nodes").items))
 
 
 @settings(max_examples=120)
@@ -39,10 +39,10 @@ def known_fields(facts):
 def test_what_left_out_makes_the_answer_better_is_named(answer, facts):
     """Where leaving a fact out turns the status into supported or limited, it or one that followed from it, is named."""
     whole, _ = answer(facts)
-    for field in [one for one in facts if one not in SYSTEMS["rhel"]]:
+    for field in [fact for fact in facts if fact not in SYSTEMS["rhel"]]:
         less, _ = answer({name: value for name, value in facts.items() if name != field})
         if less.status in ("supported", "limited") and whole.status != less.status and whole.status not in ("supported",):
-            named = {name for one in (*less.assumed, *less.questions) for name in one.fields}
+            named = {name for entry in (*less.assumed, *less.questions) for name in entry.fields}
             followed = known_fields(facts) - known_fields({name: value for name, value in facts.items() if name != field})
             assert named & {field, *followed}, (field, whole.status, less.status)
 
@@ -52,7 +52,7 @@ def test_what_left_out_makes_the_answer_better_is_named(answer, facts):
 def test_an_answer_agrees_with_itself(answer, facts):
     """Supported means nothing wrong and nothing uncovered; not supported means something wrong, and no question that could change it."""
     found, verdicts = answer(facts)
-    strict = {one.issuer: one.level for one in verdicts if one.issuer in found.involved}
+    strict = {verdict.issuer: verdict.level for verdict in verdicts if verdict.issuer in found.involved}
 
     if found.status == "supported":
         assert found.findings == () and found.not_covered == ()
@@ -82,4 +82,4 @@ def test_a_fact_that_somebody_gave_is_never_assumed(answer, facts):
     """No field that every node has a fact about stands in `assumed`."""
     found, _ = answer(facts)
 
-    assert not {name for one in found.assumed for name in one.fields} & set(facts)
+    assert not {name for entry in found.assumed for name in entry.fields} & set(facts)

@@ -101,7 +101,7 @@ def test_what_red_hat_leaves_open_names_the_missing_policy(facts, node, missing)
     answer = ADVISOR.check({"cluster": {"service": "pacemaker", **facts}, "nodes": nodes}, as_of=DAY, known=DAY).answer
 
     assert answer.status == "not-covered"
-    assert [missing in one for one in answer.looked_for] == [True]
+    assert [missing in text for text in answer.looked_for] == [True]
 
 
 @pytest.mark.parametrize("system", ["SLES 15 SP7", "SLES 16.0", "RHEL 9.6"])
@@ -173,7 +173,7 @@ def test_one_fact_that_a_vendor_rules_out_is_no_yes(system, workload, cluster, n
 )
 def test_one_node_without_a_fencing_device_needs_the_watchdog(sbd, status):
     """Where some nodes have a device and one has none, only SBD that was named can stand in."""
-    nodes = [{"os": "RHEL 9", "fencing_device": one} for one in (True, True, False)]
+    nodes = [{"os": "RHEL 9", "fencing_device": has_device} for has_device in (True, True, False)]
 
     assert ADVISOR.check({"cluster": {"service": "pacemaker", **sbd}, "nodes": nodes}, as_of=DAY, known=DAY).answer.status == status
 

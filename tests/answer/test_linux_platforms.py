@@ -24,8 +24,10 @@ def test_hana_has_a_list_of_platforms_of_its_own(workload):
     def status(**platform):
         return answer({"os": "SLES 15 SP7", **platform}, workload=workload).status
 
-    assert {status(hypervisor=one) for one in ("hyper-v", "xen", "xenserver")} | {status(cloud="oracle-cloud")} == {"not-covered"}
-    assert {status(hypervisor=one) for one in ("kvm", "nutanix-ahv")} == {"open"}
+    assert {status(hypervisor=hypervisor) for hypervisor in ("hyper-v", "xen", "xenserver")} | {status(cloud="oracle-cloud")} == {
+        "not-covered"
+    }
+    assert {status(hypervisor=hypervisor) for hypervisor in ("kvm", "nutanix-ahv")} == {"open"}
     assert {status(hypervisor="kvm", virtualisation_certified=True), status(cloud="aws")} == {"supported"}
 
 

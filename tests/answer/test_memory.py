@@ -13,8 +13,8 @@ from supportable.policy.load import prepare
 from supportable.verdict.judge import Judgement, judge
 
 DAY = "2026-12-18"
-SYSTEMS = {"mscs": [f"windows-server-{one}" for one in ("2012-r2", 2016, 2019, 2022)], "pacemaker": ["rhel-7", "rhel-9", "sles-15"]}
-PRODUCTS = [(None, None), ("other", None), *(("sql-server", f"sql-server-{one}") for one in (2016, 2019, 2022))]
+SYSTEMS = {"mscs": [f"windows-server-{release}" for release in ("2012-r2", 2016, 2019, 2022)], "pacemaker": ["rhel-7", "rhel-9", "sles-15"]}
+PRODUCTS = [(None, None), ("other", None), *(("sql-server", f"sql-server-{release}") for release in (2016, 2019, 2022))]
 
 
 def drawn_row(drawn: random.Random) -> dict:

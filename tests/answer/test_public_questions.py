@@ -14,7 +14,7 @@ from supportable.checking import check
 ADVISOR = Advisor()
 ASKED = Path(__file__).parents[3] / "shared" / "findings" / "inputs" / "knowledge" / "questions.yaml"
 CASES = yaml.safe_load(ASKED.read_text()) if ASKED.is_file() else {"questions": [], "clusters": []}
-QUESTIONS = [one for one in (*CASES["questions"], *CASES["clusters"]) if "expect" in one]
+QUESTIONS = [case for case in (*CASES["questions"], *CASES["clusters"]) if "expect" in case]
 DAY = "2026-12-18"
 STATUS = {
     "full": {"supported"},
@@ -42,7 +42,7 @@ def joined(facts: Mapping, more: Mapping) -> dict:
     return made
 
 
-@pytest.mark.parametrize("case", QUESTIONS, ids=[one.get("question") or one["cluster"] for one in QUESTIONS])
+@pytest.mark.parametrize("case", QUESTIONS, ids=[question.get("question") or question["cluster"] for question in QUESTIONS])
 def test_a_public_question_is_answered_as_its_vendor_does(case, tmp_path):
     """Yes is yes and no is no; where no document answers, the answer is never yes."""
     facts = case["deployment"]
@@ -55,19 +55,19 @@ def test_a_public_question_is_answered_as_its_vendor_does(case, tmp_path):
 
     answer = check([path], as_of=day, known=DAY, issuers=(case["issuer"],) if "issuer" in case else ()).answer
 
-    wanted = set().union(*(STATUS[one] for one in (case["expect"], *case.get("also", []))))
-    assert answer.status in wanted, [one.text for one in answer.findings]
+    wanted = set().union(*(STATUS[status] for status in (case["expect"], *case.get("also", []))))
+    assert answer.status in wanted, [finding.text for finding in answer.findings]
 
 
-TYPED = [one for one in QUESTIONS if "question" in one]
+TYPED = [question for question in QUESTIONS if "question" in question]
 
 
-@pytest.mark.parametrize("case", TYPED, ids=[one["question"] for one in TYPED])
+@pytest.mark.parametrize("case", TYPED, ids=[case["question"] for case in TYPED])
 def test_a_public_question_as_typed_is_never_answered_yes_where_its_vendor_says_no(case):
     """The words of the question alone are enough."""
     day = case.get("as_of", DAY)
 
     answer = ADVISOR.ask(case["question"], as_of=day, known=DAY, issuers=(case["issuer"],)).answer
 
-    wanted = set().union(*(STATUS[one] for one in (case["expect"], *case.get("also", []))))
+    wanted = set().union(*(STATUS[status] for status in (case["expect"], *case.get("also", []))))
     assert answer.status in wanted, answer.headline

@@ -21,17 +21,17 @@ def advisor() -> Advisor:
 
 def on_rhel(advisor: Advisor, *releases: str, **more: bytes) -> Advice:
     """Two nodes, and files that name a release and no machine."""
-    files = {f"release-{one}": f"Red Hat Enterprise Linux release {one}\n".encode() for one in releases}
+    files = {f"release-{release}": f"Red Hat Enterprise Linux release {release}\n".encode() for release in releases}
     return advisor.check(read_files({"status": STATUS, **files, **more}), **DAY)
 
 
 def test_one_unnamed_machine_stands_for_all_and_two_that_differ_for_none(advisor):
     """The answer uses a fact whose machine nobody named and says so, while the strict deployment stays without it."""
-    one, two = on_rhel(advisor, "9.6"), on_rhel(advisor, "9.6", "8.10")
+    single, two = on_rhel(advisor, "9.6"), on_rhel(advisor, "9.6", "8.10")
 
-    assert one.answer.involved == ("red-hat",)
-    assert "nodes.os.release" in one.answer.assumed[0].fields
-    assert all(not node.values for node in one.judgement.deployment.listing("nodes").items)
+    assert single.answer.involved == ("red-hat",)
+    assert "nodes.os.release" in single.answer.assumed[0].fields
+    assert all(not node.values for node in single.judgement.deployment.listing("nodes").items)
     assert (two.answer.status, two.answer.questions[0].fields) == ("open", ("nodes.os.release",))
 
 

@@ -36,7 +36,7 @@ def test_what_is_not_covered_names_the_document_that_is_silent_and_the_one_that_
 
 def test_a_missing_document_on_another_subject_is_not_named():
     """Of a cluster whose hypervisor is open, nobody is told about the page on the number of nodes; of a yes, about none."""
-    assert not [one for one in ADVISOR.ask(SILENT, **DAY).answer.looked_for if "size" in one]
+    assert not [text for text in ADVISOR.ask(SILENT, **DAY).answer.looked_for if "size" in text]
     assert ADVISOR.ask("RHEL 9 cluster", **DAY).plain().keys().isdisjoint({"looked_for", "silent", "contradictions"})
 
 
@@ -45,7 +45,7 @@ def test_a_contradiction_is_shown_with_both_pages_and_the_rule_that_chose(form):
     """In every report for people, without `--full`."""
     told = shown(DISPUTED, form).partition("Two Microsoft documents disagree: ")[2]
 
-    assert all(one in told[:250] for one in ("Create a failover cluster", "KB 281662", "as the later one"))
+    assert all(text in told[:250] for text in ("Create a failover cluster", "KB 281662", "as the later one"))
 
 
 @pytest.mark.parametrize(
@@ -79,6 +79,6 @@ def test_a_mistake_in_the_upkeep_of_a_pack_stops_no_answer(tmp_path):
 
 def test_what_was_stated_is_not_called_ordinary():
     """Domain controllers are not taken for member servers in the line below the finding."""
-    taken = [one.text for one in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in one.text]
+    taken = [assumption.text for assumption in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in assumption.text]
 
     assert taken == ["the nodes are member servers of one domain (except as stated)"]

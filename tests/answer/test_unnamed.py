@@ -59,7 +59,7 @@ def test_a_fault_for_most_applications_asks_which_one_runs():
     fault = {"cluster.validation": "failed"}
     found = answer(SYSTEMS["windows"] | fault)
 
-    assert (found.status, [one.fields for one in found.questions]) == ("open", [("workload.product",)])
+    assert (found.status, [question.fields for question in found.questions]) == ("open", [("workload.product",)])
     assert answer(SYSTEMS["windows"] | fault | {"workload.product": "other"}).findings[0].text.rstrip(".") in found.headline
 
 
@@ -82,7 +82,7 @@ def test_nothing_is_in_order_while_a_clause_on_it_waits():
     found = answer(SYSTEMS["sql-2022"] | {"nodes.hypervisor": "proxmox-ve"})
 
     assert found.questions[0].fields == ("nodes.hypervisor_validated",)
-    assert [one.text for one in found.fine if "Proxmox" in one.text] == []
+    assert [check.text for check in found.fine if "Proxmox" in check.text] == []
 
 
 def test_a_yes_by_what_was_bought_says_so():
@@ -105,4 +105,4 @@ def test_what_no_fact_can_change_is_said_and_not_assumed(facts, said):
     found = answer(facts)
 
     assert found.status == "supported" and said in found.headline
-    assert all(one.fields for one in found.assumed)
+    assert all(assumption.fields for assumption in found.assumed)

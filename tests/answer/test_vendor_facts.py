@@ -38,7 +38,7 @@ def answer(workload, cluster, nodes, day=DAY):
             "lifekeeper-upgrade.one-version-installed",
             {"product": "other"},
             {"service": "lifekeeper"},
-            [{**RHEL, "cluster_stack_version": one} for one in ("9.9.0", "9.8.1")],
+            [{**RHEL, "cluster_stack_version": version} for version in ("9.9.0", "9.8.1")],
         ),
         (
             "primecluster-guide.different-hosts",
@@ -50,7 +50,7 @@ def answer(workload, cluster, nodes, day=DAY):
 )
 def test_a_practice_that_a_field_holds_is_a_cited_no(clause, workload, cluster, nodes):
     """What a question is refused for in words, a deployment is refused for by its facts."""
-    assert [one.clause for one in answer(workload, cluster, nodes).findings] == [clause]
+    assert [finding.clause for finding in answer(workload, cluster, nodes).findings] == [clause]
 
 
 @pytest.mark.parametrize(

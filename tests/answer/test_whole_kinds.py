@@ -68,7 +68,7 @@ def faults() -> Iterator[tuple[str, Deployment]]:
     # What Microsoft asks of one release is compared clause by clause in tests/policy.
     packs = [pack for pack in shipped_packs() if pack.issuer != "microsoft" and not pack.id.endswith("-lifecycle")]
     for clause in (clause for pack in packs for clause in pack.clauses if clause.kind == "requirement"):
-        for made in (example_deployment(one) for one in clause.examples if one.kind == "fails" and not one.as_of):
+        for made in (example_deployment(example) for example in clause.examples if example.kind == "fails" and not example.as_of):
             if set(made.listings) == {"nodes"} and any(SYSTEM in node.values for node in made.listing("nodes").items):
                 yield clause.id, made
 
@@ -109,7 +109,10 @@ def test_a_system_that_carries_one_release_does_not_carry_the_newest_for_that(ol
     """No list of systems is used for all releases of its product together."""
     newest = next(family[-1] for family in RELEASES if older in family)
 
-    assert [any(" is supported on " in one.text for one in answer(release, system).fine) for release in (older, newest)] == [True, False]
+    assert [any(" is supported on " in check.text for check in answer(release, system).fine) for release in (older, newest)] == [
+        True,
+        False,
+    ]
 
 
 @pytest.mark.parametrize(
@@ -124,11 +127,11 @@ def test_no_sql_server_is_clustered_on_domain_controllers(release, topology):
     for role, system in product(("domain-controller", "read-only-domain-controller"), ("Windows Server 2008 R2", "Windows Server 2019")):
         found = advice(system, sql_server(release.removeprefix("sql-server-"), topology), node={"domain_role": role}).answer
 
-        assert found.status in NO and any("domain controller" in one.text for one in found.findings)
+        assert found.status in NO and any("domain controller" in finding.text for finding in found.findings)
 
 
 @pytest.mark.parametrize(
-    ("system", "field", "one", "other"),
+    ("system", "field", "first", "other"),
     [
         ("rhel-8", "minor_release", 8, 10),
         ("rhel-9", "minor_release", 6, 8),
@@ -136,7 +139,7 @@ def test_no_sql_server_is_clustered_on_domain_controllers(release, topology):
         ("sles-15", "service_pack", 6, 7),
     ],
 )
-def test_nodes_of_two_minor_releases_are_no_yes(system, field, one, other):
+def test_nodes_of_two_minor_releases_are_no_yes(system, field, first, other):
     """A cluster that is supported on either minor release, and on a day when both are, is not on the two together."""
 
     def status(*minors):
@@ -144,8 +147,8 @@ def test_nodes_of_two_minor_releases_are_no_yes(system, field, one, other):
         facts = {"workload": {"product": "other"}, "cluster": {"service": "pacemaker", "rolling_upgrade": "none"}, "nodes": nodes}
         return ADVISOR.check(facts, as_of=PAST, known=DAY).answer.status
 
-    assert (status(one, one), status(other, other)) == ("supported", "supported")
-    assert status(one, other) != "supported"
+    assert (status(first, first), status(other, other)) == ("supported", "supported")
+    assert status(first, other) != "supported"
 
 
 def test_life_cycles_alone_support_no_cluster():
@@ -162,7 +165,7 @@ def test_every_release_comes_to_its_end_without_a_service_pack_being_named():
     day = "2045-01-01"
 
     def ends(release):
-        return [one for one in answer(release, "oracle-linux-10", day=day).findings if " ended " in one.text]
+        return [finding for finding in answer(release, "oracle-linux-10", day=day).findings if " ended " in finding.text]
 
     assert {release for family in (*RELEASES, *OF_SYSTEMS) for release in family if not ends(release)} == WITHOUT_END
 
@@ -175,7 +178,7 @@ def findings():
 
 def test_no_end_becomes_a_yes_by_what_was_known_earlier(findings):
     """Of every product and system, a release that had ended on a day is not supported by what was known on that day."""
-    ended = [release for release, found in findings.items() if any(" ended " in one.text for one in found)]
+    ended = [release for release, found in findings.items() if any(" ended " in finding.text for finding in found)]
 
     assert len(ended) > 40
     assert [release for release in ended if answer(release, day=PAST, known=PAST).status == "supported"] == []
@@ -184,9 +187,11 @@ def test_no_end_becomes_a_yes_by_what_was_known_earlier(findings):
 def test_everything_that_is_sold_after_an_end_is_offered_in_an_answer(findings):
     """Each extension that a pack knows stands, for some release, as "unless you bought" in a finding of that vendor."""
     sold = {(pack.issuer, clause.offer.name) for pack in shipped_packs() for clause in pack.clauses if clause.offer}
-    found = [one for many in findings.values() for one in many]
+    found = [entry for many in findings.values() for entry in many]
 
-    assert {(issuer, name) for issuer, name in sold if any(one.issuer == issuer and name in (one.unless or "") for one in found)} == sold
+    assert {
+        (issuer, name) for issuer, name in sold if any(finding.issuer == issuer and name in (finding.unless or "") for finding in found)
+    } == sold
 
 
 def test_no_hypervisor_is_taken_for_another():

@@ -29,7 +29,7 @@ def answer(cluster, node, *, product="file-server", release="windows-server-2019
 )
 def test_a_fault_of_storage_is_a_cited_no(clause, cluster, node):
     """The facts that name a fault are enough for the finding, and without them the cluster is supported."""
-    assert [one.clause for one in answer(cluster, node).findings] == [clause]
+    assert [finding.clause for finding in answer(cluster, node).findings] == [clause]
     assert answer({}, {}).status == "supported"
 
 
@@ -48,7 +48,7 @@ def test_the_release_of_a_host_counts_outside_azure_only():
     at_home = answer({}, {"hypervisor": "hyper-v", "hypervisor_version": "2019"}, release="windows-server-2025")
 
     assert (in_azure.status, at_home.status) == ("supported", "not-supported")
-    assert "nodes.hypervisor_version" not in [name for one in (*in_azure.assumed, *in_azure.questions) for name in one.fields]
+    assert "nodes.hypervisor_version" not in [name for entry in (*in_azure.assumed, *in_azure.questions) for name in entry.fields]
 
 
 def test_five_nodes_share_disks_on_vsphere():
@@ -67,7 +67,7 @@ def test_five_nodes_share_disks_on_vsphere():
 )
 def test_what_is_a_no_in_words_is_one_by_facts(clause, cluster, more):
     """A fault for which there is a field is found in a deployment file, too."""
-    assert [one.clause for one in answer(cluster, {}, product="hyper-v", **more).findings] == [clause]
+    assert [finding.clause for finding in answer(cluster, {}, product="hyper-v", **more).findings] == [clause]
 
 
 def test_a_guest_is_supported_no_longer_than_its_host():

@@ -11,7 +11,7 @@ ADVISOR = Advisor()
 
 
 def check(nodes, cluster=(), *, day=TODAY, product="file-server", **more):
-    named = [{"name": f"N{number}", **one} for number, one in enumerate(nodes)]
+    named = [{"name": f"N{number}", **node} for number, node in enumerate(nodes)]
     workload = {"workload": {"product": product}} if product else {}
     return ADVISOR.check({**workload, "cluster": {"service": "mscs", **dict(cluster)}, "nodes": named, **more}, as_of=day, known=TODAY)
 
@@ -30,7 +30,7 @@ def test_what_is_left_unsaid_lets_no_eight_nodes_share_disks_on_vsphere(version,
 
 
 @pytest.mark.parametrize(
-    ("one", "other", "day"),
+    ("first", "other", "day"),
     [
         (windows(2003, architecture="x86"), windows(2003, architecture="x64"), THEN),
         (windows(2008, architecture="x86"), windows(2008, architecture="x64"), THEN),
@@ -40,9 +40,9 @@ def test_what_is_left_unsaid_lets_no_eight_nodes_share_disks_on_vsphere(version,
         (*({"os": {"release": "azure-local"}, "domain": name} for name in ("a.example", "b.example")), TODAY),
     ],
 )
-def test_nodes_that_a_page_wants_alike_may_not_differ(one, other, day):
+def test_nodes_that_a_page_wants_alike_may_not_differ(first, other, day):
     """Two of one kind are supported, and one of each is a cited no."""
-    alike, mixed = (check([one, second], day=day, product="other").answer for second in (one, other))
+    alike, mixed = (check([first, second], day=day, product="other").answer for second in (first, other))
 
     assert (alike.status, bool(mixed.findings)) == ("supported", True)
 
@@ -66,10 +66,14 @@ def test_listed_parts_make_no_listed_cluster_whatever_runs(product):
 def test_a_strict_verdict_waits_for_no_fact_that_cannot_be(release, cluster, needless):
     """What the release or another fact rules out is not asked for."""
     node = {**windows(release), "virtual": False, "domain_role": "member-server"}
-    findings = [one for verdict in check([node] * 2, cluster).judgement.verdicts for one in verdict.findings]
+    findings = [finding for verdict in check([node] * 2, cluster).judgement.verdicts for finding in verdict.findings]
 
     assert not [
-        read.field for one in findings if one.clause.kind == "requirement" for read in one.missing if read.field.startswith(needless)
+        read.field
+        for finding in findings
+        if finding.clause.kind == "requirement"
+        for read in finding.missing
+        if read.field.startswith(needless)
     ]
 
 

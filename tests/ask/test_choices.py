@@ -39,7 +39,7 @@ def test_each_choice_states_something_of_its_own(field):
     question = next(questions_left(Answer(OPEN, "", questions=(Asked("?", (field,), ""),)), judgement, answers))
 
     assert question.choices == choices_for(field, {})
-    assert [question.read(one.text) for one in question.choices] == [{field: None, **one.facts} for one in question.choices]
+    assert [question.read(choice.text) for choice in question.choices] == [{field: None, **choice.facts} for choice in question.choices]
     for known in BESIDE:
-        texts = [one.text.casefold() for one in choices_for(field, known)]
+        texts = [choice.text.casefold() for choice in choices_for(field, known)]
         assert len(set(texts)) == len(texts)

@@ -34,7 +34,7 @@ def test_seven_questions_are_enough(advisor, name):
     while advice.question and len(asked) < QUESTIONS_MAX:
         field = advice.question.field
         deployment = advice.judgement.deployment
-        assert field not in {*deployment.values, *(one for node in deployment.listing("nodes").items for one in node.values)}
+        assert field not in {*deployment.values, *(field for node in deployment.listing("nodes").items for field in node.values)}
         asked.append(field)
         answers |= advice.question.read(SYSTEMS[name]["answers"].get(field))
         advice = advisor.check({}, answers=answers, as_of=DAY, known=DAY)

@@ -26,7 +26,7 @@ STORY = (
 )
 
 
-@pytest.mark.parametrize(("statement", "words"), [(one, words) for one in STATEMENTS for words in one["questions"]])
+@pytest.mark.parametrize(("statement", "words"), [(statement, words) for statement in STATEMENTS for words in statement["questions"]])
 def test_each_statement_of_kb_810986_is_answered_within_15_lines(statement, words):
     """In any of four wordings, the sentence that answers stands whole on the first screen."""
     advice = ADVISOR.ask(words, **THEN)

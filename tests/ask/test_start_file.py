@@ -26,7 +26,7 @@ def test_the_file_reads_back_as_what_is_known(words, tmp_path):
     for before, after in zip(known.listing("nodes").items, made.listing("nodes").items, strict=False):
         assert {name: after.values.get(name) for name in before.values} == dict(before.values)
     assert "Is it Server Core?" in file.read_text()
-    assert all("nodes.os.server_core" not in one.values for one in made.listing("nodes").items)
+    assert all("nodes.os.server_core" not in node.values for node in made.listing("nodes").items)
 
 
 def test_init_writes_no_file_that_is_there(command, tmp_path):
@@ -34,5 +34,5 @@ def test_init_writes_no_file_that_is_there(command, tmp_path):
     file = tmp_path / "mine.yaml"
     runs = [command("init", "rhel ha", "-o", file) for _ in range(2)]
 
-    assert [one.returncode for one in runs] == [0, 2]
+    assert [run.returncode for run in runs] == [0, 2]
     assert "is there already" in runs[1].stderr and file.read_text().startswith("# What is not written")

@@ -61,17 +61,17 @@ def test_the_alerts_are_those_of_the_answer(check, name, arguments, code, own_ru
     alerts = {case.get("name").partition(":")[0] for case in junit.iter("testcase") if len(case)} - {"answer"}
 
     assert exit_code == code
-    assert [one["ruleId"] for one in results[: len(findings)]] == [one["clause"] for one in findings]
-    assert {one["ruleId"] for one in results[len(findings) :]} == own_rules
-    assert [one["kind"] == "fail" for one in results[: len(findings)]] == [not one["unless"] for one in findings]
-    assert all(run["tool"]["driver"]["rules"][one["ruleIndex"]]["id"] == one["ruleId"] and one["locations"] for one in results)
-    assert len({str(one["partialFingerprints"]) for one in results}) == len(results)
-    assert alerts == {one["ruleId"] for one in results}
+    assert [result["ruleId"] for result in results[: len(findings)]] == [finding["clause"] for finding in findings]
+    assert {result["ruleId"] for result in results[len(findings) :]} == own_rules
+    assert [result["kind"] == "fail" for result in results[: len(findings)]] == [not finding["unless"] for finding in findings]
+    assert all(run["tool"]["driver"]["rules"][result["ruleIndex"]]["id"] == result["ruleId"] and result["locations"] for result in results)
+    assert len({str(result["partialFingerprints"]) for result in results}) == len(results)
+    assert alerts == {result["ruleId"] for result in results}
     assert first.get("name") == "answer" and bool(len(first)) == (junit.get("failures") != "0") == (code != 0)
     if answer:
         assert all(run["properties"]["answer"][key] == answer[key] for key in ("status", "headline"))
         assert junit.find("testsuite/properties/property[@name='label']").get("value") == answer["headline"]
-    warned = "assumptions" in [one["descriptor"]["id"] for one in run["invocations"][0]["toolExecutionNotifications"]]
+    warned = "assumptions" in [notification["descriptor"]["id"] for notification in run["invocations"][0]["toolExecutionNotifications"]]
     assert warned == (code != 0 and not results)
 
 
@@ -80,15 +80,15 @@ def test_full_keeps_every_rule_with_the_same_id_and_fingerprint(check):
     _, _, run, _ = check("examples/file-server/today.yaml")
     _, _, whole, junit = check("examples/file-server/today.yaml", "--full")
     (alert,) = run["results"]
-    same = next(one for one in whole["results"] if one["ruleId"] == alert["ruleId"] == "article-2881341.fencing-enabled")
+    same = next(result for result in whole["results"] if result["ruleId"] == alert["ruleId"] == "article-2881341.fencing-enabled")
 
     assert [alert[key] for key in ("partialFingerprints", "locations", "level")] == [
         same["partialFingerprints"],
         same["locations"],
         "error",
     ]
-    assert [one["ruleId"] for one in whole["results"]] == [case.get("name") for case in junit.iter("testcase")]
-    assert {"microsoft", "red-hat"} <= {one["properties"]["issuer"] for one in whole["results"] if one["kind"] == "open"}
+    assert [result["ruleId"] for result in whole["results"]] == [case.get("name") for case in junit.iter("testcase")]
+    assert {"microsoft", "red-hat"} <= {result["properties"]["issuer"] for result in whole["results"] if result["kind"] == "open"}
 
 
 def test_a_waived_rule_is_no_alert(check):
@@ -96,5 +96,5 @@ def test_a_waived_rule_is_no_alert(check):
     _, answer, run, junit = check("tests/scenarios/waivers/evidence", "--as-of", "2009-06-01")
     waived = {case.get("name") for case in junit.iter("testcase") if case.find("skipped") is not None}
 
-    assert waived and waived <= {one["clause"] for one in answer["fine"]}
-    assert waived.isdisjoint(one["ruleId"] for one in run["results"])
+    assert waived and waived <= {check["clause"] for check in answer["fine"]}
+    assert waived.isdisjoint(result["ruleId"] for result in run["results"])

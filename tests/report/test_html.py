@@ -92,7 +92,7 @@ def test_the_answer_stands_first():
 
 def test_the_picture_shows_the_range():
     """The scale runs from unsupported to full, and the marked part is the range from worst to best."""
-    labels = {name: [dict(a)["aria-label"] for t, a in Page(html.render(one())).elements if t == "svg"] for name, one in
+    labels = {name: [dict(a)["aria-label"] for t, a in Page(html.render(judgement())).elements if t == "svg"] for name, judgement in
               {"undecided": undecided, "unsupported": unsupported, "silent": silent}.items()}  # fmt: skip
 
     assert labels == {
@@ -127,7 +127,7 @@ def test_many_places_fold():
 
 def luminance(colour: str) -> float:
     """Relative luminance by WCAG 2.x, of `#rgb` or `#rrggbb`."""
-    digits = colour[1:] if len(colour) == 7 else "".join(one * 2 for one in colour[1:])
+    digits = colour[1:] if len(colour) == 7 else "".join(digit * 2 for digit in colour[1:])
     parts = [int(digits[at : at + 2], 16) / 255 for at in (0, 2, 4)]
     linear = [part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4 for part in parts]
     return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]

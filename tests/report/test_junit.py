@@ -60,7 +60,7 @@ def test_the_counts_are_those_of_the_cases(judgement):
 def test_suites_keep_the_order_that_schemas_demand(judgement):
     """Inside a suite: properties, cases, system-out; a case holds at most one outcome."""
     for suite in root_of(judgement):
-        tags = re.sub(r"(testcase )+", "testcase ", " ".join(one.tag for one in suite) + " ")
+        tags = re.sub(r"(testcase )+", "testcase ", " ".join(element.tag for element in suite) + " ")
         assert re.fullmatch(r"(properties )?(testcase )?system-out ", tags)
         assert all(len(case) <= 1 for case in suite.iter("testcase"))
 
@@ -94,14 +94,14 @@ def test_only_what_holds_passes():
 
 def test_a_clause_that_raises_is_an_error():
     """An error inside a clause is an error of its case, with the error."""
-    case = next(one for one in root_of(failing_clause()).iter("testcase") if one.get("name") == "doc1.broken")
+    case = next(element for element in root_of(failing_clause()).iter("testcase") if element.get("name") == "doc1.broken")
 
     assert case[0].tag == "error" and "KeyError" in case[0].get("message", "")
 
 
 def test_a_failure_can_be_handed_on():
     """A failure says the clause, the quotation, the document, and each fact with file and line or how to get it."""
-    failure = next(one for one in root_of(undecided()).iter("failure") if "doc1.members" in one.get("message", ""))
+    failure = next(element for element in root_of(undecided()).iter("failure") if "doc1.members" in element.get("message", ""))
 
     assert '"the words of doc1.members"' in failure.text and "DOC1, Section 1" in failure.text
     assert "mail.yaml:3" in failure.text
@@ -121,7 +121,7 @@ def test_hostile_text_is_text():
     made = junit.render(hostile())
 
     assert re.search("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]", made) is None
-    assert {one.tag for one in root_of(hostile()).iter()} <= {
+    assert {element.tag for element in root_of(hostile()).iter()} <= {
         "testsuites", "testsuite", "properties", "property", "testcase", "failure", "error", "skipped", "system-out",
     }  # fmt: skip
     assert root_of(hostile())[0].get("name") == printable(HOSTILE)

@@ -23,9 +23,9 @@ from supportable.report import json as json_report
 BESIDE = ("upkeep.yaml", "systems.yaml", "scope.yaml", "life-cycle-products.yaml")
 """What lies beside the policies and no verdict reads."""
 PACKS = sorted(
-    one
-    for one in (Path(supportable.__file__).parent / "packs").rglob("*.yaml")
-    if one.name not in BESIDE or one.parent.name == "vocabulary"
+    path
+    for path in (Path(supportable.__file__).parent / "packs").rglob("*.yaml")
+    if path.name not in BESIDE or path.parent.name == "vocabulary"
 )
 
 
@@ -49,9 +49,9 @@ VERDICT, DEPLOYMENT, PACK = validator("verdict"), validator("deployment"), valid
 def as_json(value):
     """What YAML read, as an editor hands it to a schema: dates are texts there."""
     if isinstance(value, dict):
-        return {str(key): as_json(one) for key, one in value.items()}
+        return {str(key): as_json(child) for key, child in value.items()}
     if isinstance(value, list):
-        return [as_json(one) for one in value]
+        return [as_json(child) for child in value]
     return value.isoformat() if isinstance(value, datetime.date) else value
 
 
@@ -112,8 +112,8 @@ def test_contract_deployments_are_deployment_files(shared):
     written = [case["deployment"] for case in yaml.safe_load(cases.read_text(encoding="utf-8"))]
 
     assert written
-    for one in written:
-        DEPLOYMENT.validate(as_json(one))
+    for entry in written:
+        DEPLOYMENT.validate(as_json(entry))
 
 
 ACCEPTED = (

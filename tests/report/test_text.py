@@ -54,7 +54,18 @@ def test_a_row_that_has_ended_is_told_although_nobody_knows_whether_the_clause_a
     """The end of a life cycle is the first thing to know of an old machine, whatever runs on it: table, row and day are told."""
     file = tmp_path / "old.yaml"
     file.write_text("nodes: {partial: true, items: [{name: a, os: {release: windows-server-2008-r2, service_pack: 1}}]}\n")
-    main(["check", str(file), "--full", "--as-of", "2026-11-25", "--known", "2026-11-25", *(f"--document={one}" for one in documents)])
+    main(
+        [
+            "check",
+            str(file),
+            "--full",
+            "--as-of",
+            "2026-11-25",
+            "--known",
+            "2026-11-25",
+            *(f"--document={document}" for document in documents),
+        ]
+    )
     found = " ".join(capsys.readouterr().out.split())
 
     assert "row windows-server-2008-r2-sp1 of the table microsoft-lifecycle-data.windows ended on 2020-01-14 (a)" in found

@@ -4,7 +4,7 @@ from judgements import CLAUSES, deployment, judgement, pack
 from supportable.checking import render
 from supportable.facts.conditions import Present
 
-ELSEWHERE = tuple(one._replace(id=one.id.replace("doc1", "doc2"), applies=Present("cluster.name")) for one in CLAUSES)
+ELSEWHERE = tuple(clause._replace(id=clause.id.replace("doc1", "doc2"), applies=Present("cluster.name")) for clause in CLAUSES)
 
 
 def test_advice_of_documents_that_may_not_apply_waits():

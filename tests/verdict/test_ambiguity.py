@@ -20,7 +20,7 @@ from supportable.verdict.undecided import search_for
 
 
 def _read(pack, deployment):
-    requirements = [one for one in pack.clauses if one.kind == "requirement"]
+    requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     read = read_both_ways(requirements, pack.matrices, odd_facts_of(deployment, requirements, pack.matrices))
     return [compile_pack(pack._replace(clauses=(*read.alike, *way), matrices=read.matrices)) for way in (read.lenient, read.strict)]
 
@@ -31,14 +31,20 @@ def test_a_clause_is_open_where_its_readings_are_and_where_they_differ(pack, dep
     """What a clause surely is, it is in both readings; what is unknown in neither and differs between them is open for good."""
     lenient, strict = _read(pack, deployment)
     by_id = [
-        dict(zip([judged.id for judged in one.pack.clauses], one.run(deployment.values, listings_of(deployment)).outcomes, strict=True))
-        for one in (lenient, strict)
+        dict(
+            zip(
+                [judged.id for judged in reading.pack.clauses],
+                reading.run(deployment.values, listings_of(deployment)).outcomes,
+                strict=True,
+            )
+        )
+        for reading in (lenient, strict)
     ]
     codes = zip(pack.clauses, compile_pack(pack).run(deployment.values, listings_of(deployment)).outcomes, strict=True)
     for judged, code in codes:
         if judged.kind != "requirement":
             continue
-        found = [one[judged.id] for one in by_id]
+        found = [name[judged.id] for name in by_id]
         if code in (FALSE, TRUE, NOT_APPLICABLE):
             assert found == [code, code]
         elif not {UNKNOWN, UNKNOWN_BUT_HARMLESS} & set(found):

@@ -24,12 +24,12 @@ def test_a_row_is_named_where_its_end_is_why(clause, example):
 
     if example.kind in ("holds", "unknown"):
         assert found == ()
-    for one in found:
-        assert one.until < example.as_of
-        before = tuple(matrix.on(one.until, example.known or one.until) for matrix in LIFE_CYCLES.matrices)
-        after = tuple(matrix.on(day_from(one.until, 1), example.known or one.until) for matrix in LIFE_CYCLES.matrices)
-        assert one not in endings(clause, before, deployment)
-        assert one in endings(clause, after, deployment)
+    for row in found:
+        assert row.until < example.as_of
+        before = tuple(matrix.on(row.until, example.known or row.until) for matrix in LIFE_CYCLES.matrices)
+        after = tuple(matrix.on(day_from(row.until, 1), example.known or row.until) for matrix in LIFE_CYCLES.matrices)
+        assert row not in endings(clause, before, deployment)
+        assert row in endings(clause, after, deployment)
         assert outcome_of(clause, deployment, after) in (0, 3)
 
 

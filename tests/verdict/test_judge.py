@@ -103,7 +103,7 @@ def _compile_anyway(monkeypatch):
     original = compiler._RunWriter._emit_matrix
 
     def emit(self, name, target, depth):
-        if any(one.id == name for one in self.pack.matrices):
+        if any(matrix.id == name for matrix in self.pack.matrices):
             original(self, name, target, depth)
         else:
             self.line(depth, f"{target} = listings[{self.constant(name)}]")
@@ -115,10 +115,10 @@ def test_each_issuer_has_its_own_verdict():
     """Packs of two issuers give two verdicts; two packs of one issuer give one, the worse of both."""
     low, high = pack(clause(0, "requirement", MSCS, Always(FALSE), "worst")), pack(clause(0, "requirement", MSCS, Always(TRUE), "worst"))
     two = judge(ON_MSCS, [compile_pack(low), compile_pack(high._replace(issuer="other"))])
-    one = judge(ON_MSCS, [compile_pack(low), compile_pack(high)])
+    merged = judge(ON_MSCS, [compile_pack(low), compile_pack(high)])
 
     assert [(made.issuer, made.level) for made in two] == [("issuer", Level.UNSUPPORTED), ("other", Level.FULL)]
-    assert [(made.issuer, made.level) for made in one] == [("issuer", Level.UNSUPPORTED)]
+    assert [(made.issuer, made.level) for made in merged] == [("issuer", Level.UNSUPPORTED)]
 
 
 def test_a_contradiction_is_shown_and_the_stated_rule_chooses():
@@ -129,7 +129,9 @@ def test_a_contradiction_is_shown_and_the_stated_rule_chooses():
 
     assert made.level is Level.FULL
     assert made.findings[1].outcome == "not-applicable"
-    assert [(one.prevailing.id, one.yielding.id, one.rule) for one in made.contradictions] == [("d1.c0", "d1.c1", "later-document")]
+    assert [(contradiction.prevailing.id, contradiction.yielding.id, contradiction.rule) for contradiction in made.contradictions] == [
+        ("d1.c0", "d1.c1", "later-document")
+    ]
     assert verdict(pack(yielding._replace(yields_to=()))).level is Level.UNSUPPORTED
 
 

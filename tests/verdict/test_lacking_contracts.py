@@ -15,13 +15,15 @@ def state(contracts, service="veritas-cluster-server"):
     """What is said of the recommendation of KB 810986 for a cluster with products of all four vendors."""
     facts = {"workload": {"product": "exchange-server"}, "cluster": {"service": service}, "nodes": [NODE], "contracts": contracts}
     verdicts = Advisor().check(facts, as_of="2009-06-30").judgement.verdicts
-    return advice_state(next(one for each in verdicts for one in each.findings if one.clause.id == "kb810986.support-relationships"))
+    return advice_state(
+        next(finding for verdict in verdicts for finding in verdict.findings if finding.clause.id == "kb810986.support-relationships")
+    )
 
 
 @pytest.mark.parametrize("party", PARTIES)
 def test_the_vendor_whose_contract_is_missing_or_has_ended_is_named_and_no_other(party):
     """Of several that have ended the last one counts."""
-    others = [{"party": one} for one in PARTIES if one != party]
+    others = [{"party": other} for other in PARTIES if other != party]
     ended = [{"party": party, "until": day} for day in ("2009-06-29", "2005-01-01")]
     whom = party.replace("-", " ")
 

@@ -41,10 +41,10 @@ def test_the_compiled_and_the_reference_evaluator_agree(pack, deployment):
 @given(conditions(), MATRICES, deployments())
 def test_a_truth_rests_on_facts_and_unknown_on_gaps(condition, matrices, deployment):
     """TRUE and FALSE read no unknown fact; UNKNOWN names at least one gap, or the condition itself leaves it open."""
-    found = evaluate(condition, deployment, {one.id: one for one in matrices})
+    found = evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices})
 
     if found.truth is Truth.UNKNOWN:
-        open_by_itself = "UNKNOWN" in repr(condition) or any(one.unlisted is Truth.UNKNOWN for one in matrices)
+        open_by_itself = "UNKNOWN" in repr(condition) or any(matrix.unlisted is Truth.UNKNOWN for matrix in matrices)
         assert found.missing or open_by_itself
     else:
         assert found.missing == ()
@@ -115,7 +115,7 @@ def test_the_deciding_set_decides_and_is_smallest(pack, deployment):
         assert search.given_look(assignment).decided
         assert len({ends({**assignment, **others}) for others in choices(rest)}) == 1
     all_ends = [ends(assignment) for assignment in choices(search.unknown)]
-    assert deciding.decides == all(one is None or (one[2] and one[0] == one[1]) for one in all_ends)
+    assert deciding.decides == all(ends is None or (ends[2] and ends[0] == ends[1]) for ends in all_ends)
     assert deciding.smallest
     for size in range(len(deciding.slots)):
         assert not any(settles(chosen) for chosen in combinations(search.unknown, size))
@@ -125,7 +125,7 @@ def test_the_deciding_set_decides_and_is_smallest(pack, deployment):
 @given(conditions(), MATRICES, deployments(unlisted=True))
 def test_the_explainer_gives_the_very_evaluation_of_the_reference(condition, matrices, deployment):
     """Truth and facts are the same, in the same order, also when asked again."""
-    expected = evaluate(condition, deployment, {one.id: one for one in matrices})
+    expected = evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices})
     explainer = Explainer(deployment, matrices)
 
     assert explainer.evaluate(condition) == expected
@@ -134,15 +134,15 @@ def test_the_explainer_gives_the_very_evaluation_of_the_reference(condition, mat
 
 def _explained_otherwise(pack, deployment):
     """The clauses for which the generated function names other facts than the reference reads, or in another order."""
-    matrices = {one.id: one for one in pack.matrices}
+    matrices = {matrix.id: matrix for matrix in pack.matrices}
     found = generate(pack)(deployment.values, reads_of(deployment.facts), Explainer(deployment, pack.matrices).evaluate)
     different = []
-    for one, *both in zip(pack.clauses, *found, strict=True):
-        applies, requires = evaluate_clause(one, deployment, matrices)
+    for checked, *both in zip(pack.clauses, *found, strict=True):
+        applies, requires = evaluate_clause(checked, deployment, matrices)
         rests_on = applies.reads if applies.truth is Truth.FALSE else tuple(dict.fromkeys([*applies.reads, *requires.reads]))
         missing = tuple(read for read in rests_on if isinstance(read.fact, Unknown))
         if both != [tuple(read for read in rests_on if read not in missing), missing]:
-            different.append(one)
+            different.append(checked)
     return different
 
 
@@ -182,6 +182,6 @@ def test_a_finding_says_the_same_the_first_time_and_ever_after(pack, deployment)
     found = [judge(deployment, [compiled])[0].findings for _ in range(20)]
 
     assert explanation_of(pack).run is not None
-    for one, other in zip(found[0], found[-1], strict=True):
+    for first, other in zip(found[0], found[-1], strict=True):
         for name in ("clause", "code", "outcome", "facts", "missing", "harmless", "error"):
-            assert getattr(one, name) == getattr(other, name)
+            assert getattr(first, name) == getattr(other, name)

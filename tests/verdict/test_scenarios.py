@@ -32,22 +32,22 @@ def evidence_of(scenario: Path) -> Path:
 def known(facts: str) -> str:
     """Return the known facts of a report, each with its places, one a line."""
     lines = []
-    for one in json.loads(facts)["facts"]:
-        places = ", ".join(f"{source['file']}:{source['line'] or ''}" for source in one["sources"])
-        if one["state"] != "unknown":
-            lines.append(f"{one['item'] or '-'} {one['field']} = {json.dumps(one['value'], ensure_ascii=False)} ({places})\n")
+    for fact in json.loads(facts)["facts"]:
+        places = ", ".join(f"{source['file']}:{source['line'] or ''}" for source in fact["sources"])
+        if fact["state"] != "unknown":
+            lines.append(f"{fact['item'] or '-'} {fact['field']} = {json.dumps(fact['value'], ensure_ascii=False)} ({places})\n")
     return "".join(lines)
 
 
 def outcomes(verdict: str) -> str:
     """Return the levels of each issuer, and its clauses by how they came out; those that do not apply are left out."""
     kept = {}
-    for one in json.loads(verdict)["verdicts"]:
+    for entry in json.loads(verdict)["verdicts"]:
         clauses: dict[str, list[str]] = {}
-        for finding in one["findings"]:
+        for finding in entry["findings"]:
             clauses.setdefault(finding["outcome"], []).append(finding["clause"])
         clauses.pop("not-applicable", None)
-        kept[one["issuer"]] = {**{name: one[name] for name in ("level", "worst", "best", "by_waiver")}, "clauses": clauses}
+        kept[entry["issuer"]] = {**{name: entry[name] for name in ("level", "worst", "best", "by_waiver")}, "clauses": clauses}
     return json.dumps(kept, indent=1) + "\n"
 
 

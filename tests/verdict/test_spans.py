@@ -49,7 +49,7 @@ def asked_of(draw):
 
 def judged(packs, deployment, day: str, known: str, waivers):
     compiled = [compile_pack(select(pack, (), day, known)) for pack in packs]
-    standings = status_of(waivers, [one.pack for one in compiled], deployment.name, Question(as_of=day, known=known))
+    standings = status_of(waivers, [compiled_pack.pack for compiled_pack in compiled], deployment.name, Question(as_of=day, known=known))
     return judge(deployment, compiled, standings)[0]
 
 

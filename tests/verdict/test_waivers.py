@@ -34,20 +34,20 @@ def waiver(clause, issuer="microsoft", **changes) -> Waiver:
 @given(st.data(), packs(), deployments())
 def test_a_waiver_changes_caps_and_nothing_else(data, pack, deployment):
     """With waivers the verdict is that of the pack with other caps; every finding stays; no end is lower than without."""
-    requirements = [one for one in pack.clauses if one.kind == "requirement"]
+    requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     chosen = data.draw(st.lists(st.sampled_from(requirements), unique=True)) if requirements else []
-    tier = data.draw(st.sampled_from(["", *(one.id for one in pack.tiers)]))
+    tier = data.draw(st.sampled_from(["", *(tier.id for tier in pack.tiers)]))
     compiled = compile_pack(pack)
 
-    standings = [WaiverStatus(waiver(one.id, leaves=tier), True) for one in chosen]
+    standings = [WaiverStatus(waiver(compiled.id, leaves=tier), True) for compiled in chosen]
     plain = judge(deployment, [compiled])[0]
     with_waivers = judge(deployment, [compiled], standings)[0]
 
     best = pack.tiers[0].id
-    caps = {one.id: min(one.caps, tier or best, key=pack.tier_rank) for one in chosen}
-    changed = pack._replace(clauses=tuple(one._replace(caps=caps.get(one.id, one.caps)) for one in pack.clauses))
+    caps = {compiled.id: min(compiled.caps, tier or best, key=pack.tier_rank) for compiled in chosen}
+    changed = pack._replace(clauses=tuple(clause._replace(caps=caps.get(clause.id, clause.caps)) for clause in pack.clauses))
     expected, _ = judge_by_reference(changed, deployment)
-    assert [one.code for one in with_waivers.findings] == [one.code for one in plain.findings] == expected.outcomes
+    assert [finding.code for finding in with_waivers.findings] == [finding.code for finding in plain.findings] == expected.outcomes
     assert with_waivers.applies == plain.applies
     if plain.surely_applies:
         assert with_waivers.best_tier == pack.tiers[expected.best]
@@ -65,7 +65,7 @@ def test_a_waiver_changes_caps_and_nothing_else(data, pack, deployment):
 def test_what_decides_is_asked_with_the_waivers(pack, deployment):
     """A verdict that waivers decided asks for no fact; one they left open names facts where without them it would."""
     compiled = compile_pack(pack)
-    everything = [WaiverStatus(waiver(one.id), True) for one in pack.clauses if one.kind == "requirement"]
+    everything = [WaiverStatus(waiver(clause.id), True) for clause in pack.clauses if clause.kind == "requirement"]
 
     verdict = judge(deployment, [compiled], everything)[0]
 
@@ -77,13 +77,13 @@ def test_what_decides_is_asked_with_the_waivers(pack, deployment):
 @pytest.fixture(scope="module")
 def pack():
     """The pack that KB 810986 stands in."""
-    return next(one for one in shipped_packs() if one.id == "microsoft-exchange-clusters")
+    return next(pack for pack in shipped_packs() if pack.id == "microsoft-exchange-clusters")
 
 
 def test_each_reason_not_to_count_is_found(pack):
     """A waiver counts only from its own issuer, for its deployment, in its days, for the clause as it was; each other case says why."""
-    clause = next(one for one in pack.clauses if one.id == "kb810986.own-cluster-service")
-    duty = next(one for one in pack.clauses if one.kind == "duty")
+    clause = next(clause for clause in pack.clauses if clause.id == "kb810986.own-cluster-service")
+    duty = next(clause for clause in pack.clauses if clause.kind == "duty")
     good = waiver(clause.id, clause_digest=clause.digest)
     day = Question(as_of="2026-06-30", known="2026-06-30")
     cases = {
@@ -100,18 +100,18 @@ def test_each_reason_not_to_count_is_found(pack):
 
     found = status_of(cases.values(), [pack], "mail-1", day)
 
-    for why, one in zip(cases, found, strict=True):
-        assert one.counts == (not why)
-        assert why in one.why
+    for why, status in zip(cases, found, strict=True):
+        assert status.counts == (not why)
+        assert why in status.why
 
 
 def test_a_waiver_ends_in_its_own_time_zone(pack):
     """Judged for this moment, it counts until its last second wherever one asks; for a named day, only if it covers the whole day."""
-    clause = next(one for one in pack.clauses if one.id == "kb810986.own-cluster-service")
-    one = waiver(clause.id, clause_digest=clause.digest)
+    clause = next(clause for clause in pack.clauses if clause.id == "kb810986.own-cluster-service")
+    granted = waiver(clause.id, clause_digest=clause.digest)
 
     def counts(as_of: str, now: str = "") -> bool:
-        return status_of([one], [pack], "mail-1", Question(as_of=as_of, known=as_of, now=now))[0].counts
+        return status_of([granted], [pack], "mail-1", Question(as_of=as_of, known=as_of, now=now))[0].counts
 
     assert counts("2026-12-31", "2026-12-31T22:59:59Z")
     assert not counts("2026-12-31", "2026-12-31T23:00:00Z")
@@ -121,7 +121,7 @@ def test_a_waiver_ends_in_its_own_time_zone(pack):
 
 
 @given(
-    st.datetimes(datetime(1990, 1, 1), datetime(2100, 1, 1)).map(lambda one: one.replace(microsecond=0)),
+    st.datetimes(datetime(1990, 1, 1), datetime(2100, 1, 1)).map(lambda moment: moment.replace(microsecond=0)),
     st.integers(-14 * 60, 14 * 60),
 )
 def test_an_end_covers_its_last_day_whole_and_no_other(moment, offset):

@@ -31,10 +31,12 @@ class Judged(NamedTuple):
     code: int
 
 
-def passage_of(one: Judged) -> Passage:
+def passage_of(judged: Judged) -> Passage:
     """Return a clause and its source for display."""
-    document = one.pack.document(one.clause.citation.document)
-    return Passage(issuer=one.pack.issuer, clause=one.clause.id, text=one.clause.says, document=document.title, address=document.address)
+    document = judged.pack.document(judged.clause.citation.document)
+    return Passage(
+        issuer=judged.pack.issuer, clause=judged.clause.id, text=judged.clause.says, document=document.title, address=document.address
+    )
 
 
 def needed_for(deployment: Deployment) -> list[Needed]:
@@ -42,8 +44,8 @@ def needed_for(deployment: Deployment) -> list[Needed]:
     nodes = deployment.listing("nodes").items
     # Unless stated otherwise, every node can own an instance.
     around = [{"workload.possible_owners": len(nodes), **deployment.values, **node.values} for node in nodes] or [deployment.values]
-    found = {one.id: one for one in reversed(required_questions()) if any(fits(one.when, known) for known in around)}
-    return [one for one in required_questions() if found.get(one.id) is one]
+    found = {question.id: question for question in reversed(required_questions()) if any(fits(question.when, known) for known in around)}
+    return [question for question in required_questions() if found.get(question.id) is question]
 
 
 def can_answer(needed: Needed, clause: Clause, pack: Pack) -> bool:
@@ -75,26 +77,26 @@ Holding = list[tuple[Judged, tuple[str, ...]]]
 def holding_of(judged: Iterable[Judged]) -> Holding:
     """Return the clauses that apply and pass, each with the fields it reads."""
     return [
-        (one, fields_in(one.clause.applies, one.pack.matrices) + fields_in(one.clause.requires, one.pack.matrices))
-        for one in judged
-        if one.code == TRUE
+        (outcome, fields_in(outcome.clause.applies, outcome.pack.matrices) + fields_in(outcome.clause.requires, outcome.pack.matrices))
+        for outcome in judged
+        if outcome.code == TRUE
     ]
 
 
 def answering(needed: Needed, holding: Holding) -> list[Judged]:
     """Return the passing clauses that answer a question, starting with those that name it in `answers`."""
     about = {*needed.requires, *needed.requires_any, *needed.reads, *needed.reads_any}
-    near = [one for one, read in holding if one.clause.answers or not about or not about.isdisjoint(read)]
-    found = [one for one in near if one.clause.kind in _SAYING and can_answer(needed, one.clause, one.pack)]
-    return sorted(found, key=lambda one: needed.id not in one.clause.answers)
+    near = [judged for judged, read in holding if judged.clause.answers or not about or not about.isdisjoint(read)]
+    found = [judged for judged in near if judged.clause.kind in _SAYING and can_answer(needed, judged.clause, judged.pack)]
+    return sorted(found, key=lambda judged: needed.id not in judged.clause.answers)
 
 
 def compares(field: str, judged: Sequence[Judged]) -> bool:
     """Return whether an applicable requirement compares a field across the nodes."""
-    for one in judged:
+    for outcome in judged:
         # An undecided requirement also counts, because its missing fact is asked for.
-        if one.code in (TRUE, UNKNOWN) and one.clause.kind == "requirement" and one.clause.requires is not None:
-            for condition in walk(one.clause.requires):
+        if outcome.code in (TRUE, UNKNOWN) and outcome.clause.kind == "requirement" and outcome.clause.requires is not None:
+            for condition in walk(outcome.clause.requires):
                 if isinstance(condition, Same) and condition.field == field:
                     return True
     return False

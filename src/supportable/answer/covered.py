@@ -57,20 +57,20 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
     put: set[str] = set()
     answered: list[Judged] = []
     lacking = list(topics.lacking)
-    failing = [one for one in strict if one.code == FALSE and ground.counts(one)]
+    failing = [judged for judged in strict if judged.code == FALSE and ground.counts(judged)]
     holding = holding_of(settled.judged)
     read = {name for _, fields in holding for name in fields}
     left = list(settled.open(ground))
-    waiting = [one for one, missing in left if missing]
-    silent = unsettled = tuple(one for one, missing in left if not missing)
+    waiting = [judged for judged, missing in left if missing]
+    silent = unsettled = tuple(judged for judged, missing in left if not missing)
     for needed in needed_for(settled.deployment):
-        if (needed.system and ground.system_elsewhere) or any(can_answer(needed, one.clause, one.pack) for one in failing):
+        if (needed.system and ground.system_elsewhere) or any(can_answer(needed, judged.clause, judged.pack) for judged in failing):
             continue
         answers = answering(needed, holding)
         places = Places(answers[0].pack.issuer if answers else "", settled.deployment)
-        speechless = [one for one in unsettled if can_answer(needed, one.clause, one.pack)]
-        open_elsewhere = any(one.pack.issuer not in [other.pack.issuer for other in answers] for one in speechless)
-        awaited = any(can_answer(needed, one.clause, one.pack) for one in waiting)
+        speechless = [judged for judged in unsettled if can_answer(needed, judged.clause, judged.pack)]
+        open_elsewhere = any(judged.pack.issuer not in [other.pack.issuer for other in answers] for judged in speechless)
+        awaited = any(can_answer(needed, judged.clause, judged.pack) for judged in waiting)
         settles = answers and not open_elsewhere and (needed.life_cycle or not (brief or awaited or _asked_about(answers[0], settled)))
         if not brief and needed.fine and settles:
             fine += _fine(needed, answers, settled.deployment)
@@ -88,11 +88,11 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
         else:
             # A rule that supports a hypervisor also covers the fact that the nodes are virtual.
             put |= {atom.field for atom in atoms_of(needed.when) if atom == Is(atom.field, (True,))}
-        unsettled = tuple(one for one in unsettled if one not in speechless or _about_more(one, needed, known=ground.known))
-        answered += [] if open_elsewhere or not answers else [one for one in speechless if one not in unsettled]
-    not_covered += [(one, ()) for one in (*unreleased(strict), *unknown_versions(ground.known))]
+        unsettled = tuple(judged for judged in unsettled if judged not in speechless or _about_more(judged, needed, known=ground.known))
+        answered += [] if open_elsewhere or not answers else [judged for judged in speechless if judged not in unsettled]
+    not_covered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(ground.known))]
     # An undecided clause may still cover a non-default fact; the answer is then open instead.
-    put |= {name for one in waiting for name in fields_required(one.clause, one.pack)}
+    put |= {name for judged in waiting for name in fields_required(judged.clause, judged.pack)}
     # A vendor who advises against something is not silent about it.
     put |= {name for advice in not_followed(settled.judged, ground.known) for name in fields_read(advice.clause, advice.pack.matrices)}
     not_covered += _unusual(ground.known, read | put)
@@ -103,7 +103,7 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
         not_covered=tuple(dict.fromkeys(question for question, _ in not_covered)),
         lacking=tuple(dict.fromkeys(lacking)),
         read=read,
-        silent=tuple(one for one in silent if one not in answered),
+        silent=tuple(judged for judged in silent if judged not in answered),
         about={name for _, fields in not_covered for name in fields},
         conditions=topics.conditions,
     )
@@ -117,7 +117,7 @@ def _left_open(silent: Judged) -> tuple[str, list[str]]:
 def _about_more(silent: Judged, needed: Needed, *, known: Deployment) -> bool:
     """Return whether an undecided clause also reads a stated configuration fact that the question is not about."""
     about = {*fields_of(needed), *NAMING} - ({"workload.product"} if needed.by_product else set())
-    stated = set(known.values).union(*(one.values for one in known.listing("nodes").items))
+    stated = set(known.values).union(*(node.values for node in known.listing("nodes").items))
     return not stated.isdisjoint(set(fields_required(silent.clause, silent.pack)) - about)
 
 
@@ -125,31 +125,31 @@ def _asked_about(answer: Judged, settled: Settled) -> bool:
     """Return whether a clause passes by an assumption that the user is asked to confirm; it is then not listed as passed."""
     entries = settled.supposed.entries
     _, requires = settled.looks.at(answer)
-    return any(entries[one].question for one in supposed_in(requires.reads) if one in entries)
+    return any(entries[field].question for field in supposed_in(requires.reads) if field in entries)
 
 
 def _fine(needed: Needed, answers: Sequence[Judged], deployment: Deployment) -> Iterator[Fine]:
     """Yield the passed checks for a question. One with an end date is yielded per release, with the earliest date."""
-    one = answers[0]
+    first = answers[0]
     for part in _by_release(deployment) if "{end}" in needed.fine and "nodes.os.release" in needed.reads else [deployment]:
         ends = [end.day for answer in answers for end in [last_day(answer.clause, matrices_of(answer), part)] if end is not None]
-        text = Places(one.pack.issuer, part, (), min(ends, default=None)).fill(needed.fine)
+        text = Places(first.pack.issuer, part, (), min(ends, default=None)).fill(needed.fine)
         if text is not None:
-            yield Fine(one.pack.issuer, one.clause.id, text)
+            yield Fine(first.pack.issuer, first.clause.id, text)
 
 
 def _by_release(deployment: Deployment) -> Iterator[Deployment]:
     """Yield the deployment once for each release of its nodes, with the nodes that run it."""
     nodes = deployment.listing("nodes")
-    for release in dict.fromkeys(one.values.get("nodes.os.release") for one in nodes.items):
-        items = tuple(one for one in nodes.items if one.values.get("nodes.os.release") == release)
+    for release in dict.fromkeys(node.values.get("nodes.os.release") for node in nodes.items):
+        items = tuple(node for node in nodes.items if node.values.get("nodes.os.release") == release)
         yield deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)})
 
 
 def _known(field: str, deployment: Deployment) -> bool:
     if FIELDS[field].listing is None:
         return field in deployment.values
-    return all(field in one.values for one in deployment.listing("nodes").items)
+    return all(field in node.values for node in deployment.listing("nodes").items)
 
 
 def fields_of(needed: Needed) -> set[str]:
@@ -165,7 +165,7 @@ def _raised_by(needed: Needed) -> set[str]:
 def _unusual(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]]]:
     """Yield a question for each known fact that differs from its default and is not in `read`."""
     # A cluster-wide default may also depend on the nodes.
-    around = [{**known.values, **one.values} for one in known.listing("nodes").items] or [known.values]
+    around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
     unread = {field for values in around for field in values} - read
     for entry in defaults():
         if unread.isdisjoint(entry.values):
@@ -188,10 +188,10 @@ def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Con
 def _different(known: Deployment, judged: Sequence[Judged]) -> Iterator[tuple[str, list[str]]]:
     """Yield the known differences between nodes that no requirement compares."""
     nodes = known.listing("nodes").items
-    for one in node_differences():
-        within = "nodes.os.release" if one.field in _PARTS_OF_A_RELEASE else ""
-        values = {(node.values.get(within), node.values[one.field]) for node in nodes if one.field in node.values}
+    for difference in node_differences():
+        within = "nodes.os.release" if difference.field in _PARTS_OF_A_RELEASE else ""
+        values = {(node.values.get(within), node.values[difference.field]) for node in nodes if difference.field in node.values}
         releases = {release for release, _ in values if release is not None}
         differ = len({value for _, value in values}) > 1 and len(values) > len(releases)
-        if differ and all(fits(one.when, node.values) for node in nodes) and not compares(one.field, judged):
-            yield one.text, [one.field]
+        if differ and all(fits(difference.when, node.values) for node in nodes) and not compares(difference.field, judged):
+            yield difference.text, [difference.field]

@@ -36,9 +36,9 @@ def with_few_nodes(deployment: Deployment) -> Deployment:
     """Return the deployment with identical nodes collapsed."""
     nodes = deployment.listing("nodes")
     kinds: dict[object, Item] = {}
-    for one in nodes.items:
-        alike = (frozenset(one.values.items()), frozenset(name for name in one.facts if name not in one.values))
-        kinds.setdefault(alike, one)
+    for node in nodes.items:
+        alike = (frozenset(node.values.items()), frozenset(name for name in node.facts if name not in node.values))
+        kinds.setdefault(alike, node)
     few = list(kinds.values())
     if len(few) == len(nodes.items):
         return deployment

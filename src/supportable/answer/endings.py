@@ -35,17 +35,19 @@ class LifeCycles(NamedTuple):
 def life_cycles_of(judgement: Judgement) -> LifeCycles:
     """Return the life-cycle information for a single machine or a single product."""
     ground = ground_of(judgement)
-    strict = [one for one in ground.run(ground.known) if is_life_cycle(one.pack)]
-    failed = failures(ground.known, [one for one in strict if one.code == FALSE and ground.counts(one)], strict)
-    ended = {one.text: one for one in (problem_of(failure, Looks(judgement.deployment)) for failure in failed if not failure.bought)}
+    strict = [judged for judged in ground.run(ground.known) if is_life_cycle(judged.pack)]
+    failed = failures(ground.known, [judged for judged in strict if judged.code == FALSE and ground.counts(judged)], strict)
+    ended = {
+        problem.text: problem for problem in (problem_of(failure, Looks(judgement.deployment)) for failure in failed if not failure.bought)
+    }
     gone = {what_ends(End("", None), failure.judged, ground.known) for failure in failed}
     settled = settle(ground)
     found: dict[str, str] = {}
-    for one in settled.judged:
-        if one.code == TRUE and is_life_cycle(one.pack) and ground.counts(one):
-            end = last_day(one.clause, matrices_of(one), settled.deployment)
-            text = what_ends(end, one, ground.known) if end is not None else None
+    for judged in settled.judged:
+        if judged.code == TRUE and is_life_cycle(judged.pack) and ground.counts(judged):
+            end = last_day(judged.clause, matrices_of(judged), settled.deployment)
+            text = what_ends(end, judged, ground.known) if end is not None else None
             if end is not None and text is not None and text not in gone:
                 found[text] = min(end.day, found.get(text, end.day))
-    endings = tuple(Ending(day, text) for text, day in sorted(found.items(), key=lambda one: (one[1], one[0])))
+    endings = tuple(Ending(day, text) for text, day in sorted(found.items(), key=lambda pair: (pair[1], pair[0])))
     return LifeCycles(endings, tuple(ended.values()))

@@ -32,10 +32,10 @@ def last_day(clause: Clause, matrices: Mapping[str, Matrix], deployment: Deploym
 
     The earliest end among the nodes counts. For one node it is the earliest among the rows that list it, or the latest if rows lapse.
     """
-    if clause.requires is None or not any(isinstance(one, InMatrix) for one in walk(clause.requires)):
+    if clause.requires is None or not any(isinstance(condition, InMatrix) for condition in walk(clause.requires)):
         return None
-    ends = [one for one in _below(clause.requires, matrices, deployment, None) if one.day != NEVER]
-    return min(ends, key=lambda one: one.day) if ends else None
+    ends = [end for end in _below(clause.requires, matrices, deployment, None) if end.day != NEVER]
+    return min(ends, key=lambda end: end.day) if ends else None
 
 
 def _below(condition: Condition, matrices: Mapping[str, Matrix], deployment: Deployment, item: Item | None) -> Iterator[End]:
@@ -47,15 +47,15 @@ def _below(condition: Condition, matrices: Mapping[str, Matrix], deployment: Dep
             # Take the passing alternative that lasts longest; one without a table never ends.
             explainer = Explainer(deployment, tuple(matrices.values()))
             holding = [part for part in parts if explainer.evaluate(part, item).truth is TRUE]
-            each = [min(_below(part, matrices, deployment, item), key=_day, default=End(NEVER, None)) for part in holding]
-            yield max(each, key=_day, default=End(NEVER, None))
+            ends_by_part = [min(_below(part, matrices, deployment, item), key=_day, default=End(NEVER, None)) for part in holding]
+            yield max(ends_by_part, key=_day, default=End(NEVER, None))
         case Every(listing, part) | Some(listing, part):
             seen = set()
-            for one in deployment.listing(listing).items:
-                alike = frozenset(one.values.items())
+            for member in deployment.listing(listing).items:
+                alike = frozenset(member.values.items())
                 if alike not in seen:
                     seen.add(alike)
-                    yield from _below(part, matrices, deployment, one)
+                    yield from _below(part, matrices, deployment, member)
         case InMatrix(name):
             ends = [row.dates.until or NEVER for row in index_of(matrices[name]).rows_that_list(deployment, item)]
             if ends:
@@ -73,7 +73,7 @@ def release_field(judged: Judged) -> str | None:
     # Prefer `requires`; some clauses name the release only in `applies`.
     reads = (fields_required(judged.clause, judged.pack), fields_read(judged.clause, judged.pack.matrices))
     releases = ("nodes.hypervisor_version", *(entry.field for entry in release_fields()), "nodes.os.release", "workload.release")
-    return next((one for read in reads for one in releases if one in read), None)
+    return next((release for read in reads for release in releases if release in read), None)
 
 
 def what_ends(end: End, judged: Judged, deployment: Deployment) -> str | None:
@@ -90,7 +90,7 @@ def release_name(end: End, judged: Judged, deployment: Deployment) -> tuple[str,
     values = deployment.values
     if FIELDS[field].listing is not None:
         nodes = deployment.listing("nodes").items
-        values = next((one.values for one in nodes if end.item is None or one.name == end.item), {})
+        values = next((node.values for node in nodes if end.item is None or node.name == end.item), {})
     if field not in values:
         return None
     name = names_of(field, [values[field]])[0]

@@ -50,23 +50,23 @@ class Failure(NamedTuple):
 
 def failures(deployment: Deployment, failed: Iterable[Judged], judged: Sequence[Judged]) -> list[Failure]:
     """Return the requirements that fail, the worst first, each with an offer that lifts it or may lift it."""
-    offers = [(one, one.clause.offer) for one in judged if one.clause.offer is not None and one.code != FAILED]
+    offers = [(outcome, outcome.clause.offer) for outcome in judged if outcome.clause.offer is not None and outcome.code != FAILED]
     nodes = deployment.listing("nodes")
     # As everywhere in the answer, assume that the listed nodes are all the nodes.
     whole = offers and nodes.items and not nodes.complete
     named = deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(complete=True)}) if whole else deployment
     found, failed = [], list(failed)
-    for one in failed:
-        level = _level(one, failed)
-        failure = Failure(one, level)
+    for outcome in failed:
+        level = _level(outcome, failed)
+        failure = Failure(outcome, level)
         for selling, offer in offers:
-            if offer is not None and one.clause.id in offer.lifts:
+            if offer is not None and outcome.clause.id in offer.lifts:
                 bought = evaluate(offer.bought, _without_what_includes_it(named), matrices_of(selling)).truth
                 if bought is not FALSE:
                     included = bought is TRUE and bool(offer.included) and not _names_a_purchase(offer, named)
-                    failure = Failure(judged=one, level=level, offer=offer, bought=bought is TRUE, included=included)
+                    failure = Failure(judged=outcome, level=level, offer=offer, bought=bought is TRUE, included=included)
         found.append(failure)
-    return sorted(found, key=lambda one: (one.level, not one.judged.clause.failed))
+    return sorted(found, key=lambda failure: (failure.level, not failure.judged.clause.failed))
 
 
 def _level(failing: Judged, failed: Sequence[Judged]) -> Level:
@@ -96,17 +96,17 @@ def _without_what_includes_it(deployment: Deployment) -> Deployment:
     nodes = deployment.listing("nodes")
     nowhere = dict.fromkeys(("nodes.cloud", "nodes.hypervisor"), Absent(()))
     items = tuple(
-        one._replace(facts={**one.facts, **{name: fact for name, fact in nowhere.items() if name not in one.values}})
-        if one.values.get("nodes.os.extended_support") is ABSENT
-        else one
-        for one in nodes.items
+        node._replace(facts={**node.facts, **{name: fact for name, fact in nowhere.items() if name not in node.values}})
+        if node.values.get("nodes.os.extended_support") is ABSENT
+        else node
+        for node in nodes.items
     )
     return deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)})
 
 
 def matrices_of(judged: Judged) -> Mapping[str, Matrix]:
     """Return the tables of a clause's pack by name."""
-    return {one.id: one for one in judged.pack.matrices}
+    return {matrix.id: matrix for matrix in judged.pack.matrices}
 
 
 def problem_of(failure: Failure, looks: Looks) -> Problem:
@@ -180,7 +180,7 @@ def _last_of_all(clause: Clause, pack: Pack, deployment: Deployment) -> str | No
     asked = set(matrices_read(clause._replace(applies=clause.requires or clause.applies)))
     items = deployment.listing("nodes").items
     days: set[str | None] = set()
-    for matrix in (one for one in pack.matrices if one.id in asked):
+    for matrix in (matrix for matrix in pack.matrices if matrix.id in asked):
         for item in items or (None,):
             days.update(_end_of(row) for row, truths in rows_about(matrix, deployment, item) if TRUE in truths)
     return None if None in days else max((day for day in days if day), default=None)
@@ -199,5 +199,5 @@ def _end_of(row: Row) -> str | None:
 
 def _where(reads: Iterable[Read]) -> list[Where]:
     sources = dict.fromkeys(source for read in reads for source in read.fact.sources)
-    found = (Where(None, words=one.place) if one.file == ASKED else Where(one.file, one.line) for one in sources)
+    found = (Where(None, words=source.place) if source.file == ASKED else Where(source.file, source.line) for source in sources)
     return list(dict.fromkeys(found))

@@ -58,8 +58,8 @@ class Ground(NamedTuple):
 
     def runner(self, judged: Sequence[Judged]) -> Callable[[Deployment], Iterator[int]]:
         """Return a function that yields these clauses' outcome codes for another deployment, running each pack on first use."""
-        packs = {id(one.pack): one for one in self.packs}
-        places = [(id(one.pack), list(map(id, one.pack.clauses)).index(id(one.clause))) for one in judged]
+        packs = {id(pack.pack): pack for pack in self.packs}
+        places = [(id(outcome.pack), list(map(id, outcome.pack.clauses)).index(id(outcome.clause))) for outcome in judged]
 
         def codes(deployment: Deployment) -> Iterator[int]:
             listings, found = listings_with_few(deployment), dict[int, Sequence[int]]()
@@ -87,8 +87,8 @@ def _codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Se
 
 def ground_of(judgement: Judgement) -> Ground:
     """Return the context for answering a judgement."""
-    packs = [compiled for one in judgement.verdicts for compiled in one.packs]
-    applying = {one.issuer for one in judgement.verdicts if one.surely_applies}
+    packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]
+    applying = {verdict.issuer for verdict in judgement.verdicts if verdict.surely_applies}
     ground = ground_by(judgement.deployment, packs, applying=applying, waivers=judgement.waivers)
     return ground._replace(read_by=frozenset(name for _, names in judgement.read for name in names.split(", ")))
 
@@ -96,8 +96,8 @@ def ground_of(judgement: Judgement) -> Ground:
 def ground_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: Memory) -> Ground:
     """Return the context without a judgement or waivers; strict verdicts are computed only for the user's own issuers."""
     listed = involved_issuers()
-    own = [one for one in packs if one.pack.issuer not in listed]
-    applying = {one.issuer for one in judge(deployment, own) if one.surely_applies} if own else ()
+    own = [pack for pack in packs if pack.pack.issuer not in listed]
+    applying = {verdict.issuer for verdict in judge(deployment, own) if verdict.surely_applies} if own else ()
     return ground_by(deployment, packs, applying=applying, memory=memory)
 
 
@@ -150,19 +150,19 @@ def _ground(
     known: Deployment, packs: Sequence[Compiled], fitting: _Fitting, *, applying: Collection[str], waivers: Sequence[WaiverStatus]
 ) -> Ground:
     running, makers = {issuer for issuer, _ in fitting}, {issuer for issuer, system in fitting if system}
-    asked = dict.fromkeys(one.pack.issuer for one in packs)
+    asked = dict.fromkeys(pack.pack.issuer for pack in packs)
     involved = tuple(issuer for issuer in asked if issuer in (running if issuer in involved_issuers() else applying))
-    heard = list(_on_topics([one for one in packs if one.pack.issuer not in involved], known)) if topics_of(known) else []
-    opened = [one for issuer in involved for one in packs if one.pack.issuer == issuer and one.skipped is None]
+    heard = list(_on_topics([pack for pack in packs if pack.pack.issuer not in involved], known)) if topics_of(known) else []
+    opened = [pack for issuer in involved for pack in packs if pack.pack.issuer == issuer and pack.skipped is None]
     return Ground(
         known=known,
-        involved=tuple(dict.fromkeys((*involved, *(one.pack.issuer for one in heard)))),
-        packs=tuple(waive(one, waivers) for one in (*opened, *heard)),
-        waived={one.waiver.clause: one.waiver for one in waivers if one.counts},
+        involved=tuple(dict.fromkeys((*involved, *(compiled.pack.issuer for compiled in heard)))),
+        packs=tuple(waive(compiled, waivers) for compiled in (*opened, *heard)),
+        waived={waiver.waiver.clause: waiver.waiver for waiver in waivers if waiver.counts},
         system_elsewhere=bool(makers) and makers.isdisjoint(asked),
-        looked_for=tuple(sought for one in packs for sought in one.pack.looked_for),
-        read_on=max([document.retrieved for one in (*opened, *heard) for document in one.pack.documents], default=""),
-        unsigned=tuple(dict.fromkeys(one.pack.id for one in (*opened, *heard) if one.pack.unsigned)),
+        looked_for=tuple(sought for pack in packs for sought in pack.pack.looked_for),
+        read_on=max([document.retrieved for compiled in (*opened, *heard) for document in compiled.pack.documents], default=""),
+        unsigned=tuple(dict.fromkeys(compiled.pack.id for compiled in (*opened, *heard) if compiled.pack.unsigned)),
     )
 
 

@@ -17,13 +17,13 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "more_rules": [plain_rule(rule) for rule in answer.more_rules],
         "asked_about": answer.asked_about,
         "only_rule": answer.only_rule,
-        "silent": [one._asdict() for one in answer.silent],
+        "silent": [passage._asdict() for passage in answer.silent],
         "advice": [advice._asdict() for advice in answer.advice],
         "found": answer.found,
         "unsigned": list(answer.unsigned),
         "looked_for": list(answer.looked_for),
         "about": answer.about if answer.about != ONE_SYSTEM else None,
-        "contradictions": [one._asdict() for one in answer.contradictions],
+        "contradictions": [contradiction._asdict() for contradiction in answer.contradictions],
         "third_party": [{**note._asdict(), "component": note.component.plain()} for note in answer.third_party],
     }
     return {
@@ -31,14 +31,14 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "status": answer.status,
         "headline": answer.headline,
         "involved": list(answer.involved),
-        "findings": [_problem(one) for one in answer.findings],
-        "fine": [one._asdict() for one in answer.fine],
+        "findings": [_problem(finding) for finding in answer.findings],
+        "fine": [check._asdict() for check in answer.fine],
         "understood": [
-            {**one._asdict(), "fields": {name: _value(value) for name, value in one.fields.items()}} for one in answer.understood
+            {**part._asdict(), "fields": {name: _value(value) for name, value in part.fields.items()}} for part in answer.understood
         ],
         "not_understood": list(answer.not_understood),
-        "questions": [_asked(one) for one in answer.questions],
-        "assumed": [_assumed(one) for one in answer.assumed],
+        "questions": [_asked(question) for question in answer.questions],
+        "assumed": [_assumed(assumption) for assumption in answer.assumed],
         "not_covered": list(answer.not_covered),
         "until": answer.until,
         "ends": answer.ends,
@@ -51,19 +51,25 @@ def plain_rule(rule: Rule) -> dict[str, Any]:
     return {**rule._asdict(), "notes": list(rule.notes), "rows": list(rule.rows)}
 
 
-def _problem(one: Problem) -> dict[str, Any]:
+def _problem(problem: Problem) -> dict[str, Any]:
     where = [
-        {"file": place.file, "line": place.line} if place.words is None else {"file": None, "words": place.words} for place in one.where
+        {"file": place.file, "line": place.line} if place.words is None else {"file": None, "words": place.words} for place in problem.where
     ]
-    return {**{key: value for key, value in one._asdict().items() if key != "part_of"}, "where": where}
+    return {**{key: value for key, value in problem._asdict().items() if key != "part_of"}, "where": where}
 
 
-def _asked(one: Asked) -> dict[str, Any]:
-    return {"text": one.text, "fields": list(one.fields), "how": one.how}
+def _asked(question: Asked) -> dict[str, Any]:
+    return {"text": question.text, "fields": list(question.fields), "how": question.how}
 
 
-def _assumed(one: Assumed) -> dict[str, Any]:
-    return {"text": one.text, "fields": list(one.fields), "value": _value(one.value), "ask": one.ask, "why": one.why}
+def _assumed(assumption: Assumed) -> dict[str, Any]:
+    return {
+        "text": assumption.text,
+        "fields": list(assumption.fields),
+        "value": _value(assumption.value),
+        "ask": assumption.ask,
+        "why": assumption.why,
+    }
 
 
 def _value(value: object) -> Any:

@@ -110,9 +110,9 @@ class _Numbers(dict[str, int]):
             facts = len(self._deployment.listing(head).items)
         elif head == name:
             listing = self._deployment.listing(name)
-            facts = (listing._replace(items=()), *[one.name for one in listing.items])
+            facts = (listing._replace(items=()), *[item.name for item in listing.items])
         else:
-            facts = tuple([(one.name, _plain(one.facts.get(name))) for one in self._deployment.listing(head).items])
+            facts = tuple([(item.name, _plain(item.facts.get(name))) for item in self._deployment.listing(head).items])
         number = self[name] = self._given.setdefault(facts, len(self._given))
         return number
 
@@ -132,27 +132,27 @@ class Looks:
         self._explainers: dict[str, Explainer] = {}
         self._by_node: dict[str, list[int]] = {}
 
-    def at(self, one: Judged) -> tuple[Evaluation, Evaluation]:
+    def at(self, judged: Judged) -> tuple[Evaluation, Evaluation]:
         """Return the evaluations of a clause's `applies` and `requires`; the second is TRUE if the clause does not apply."""
-        explainer = self._explainers.get(one.pack.id)
+        explainer = self._explainers.get(judged.pack.id)
         if explainer is None:
-            explainer = self._explainers[one.pack.id] = Explainer(self.deployment, one.pack.matrices)
-        applies = explainer.evaluate(one.clause.applies)
-        if one.clause.requires is None or applies.truth is FALSE:
+            explainer = self._explainers[judged.pack.id] = Explainer(self.deployment, judged.pack.matrices)
+        applies = explainer.evaluate(judged.clause.applies)
+        if judged.clause.requires is None or applies.truth is FALSE:
             return applies, Evaluation(TRUE, ())
-        return applies, explainer.evaluate(one.clause.requires)
+        return applies, explainer.evaluate(judged.clause.requires)
 
-    def of(self, one: Judged, work: Callable[[Judged, Looks], Result]) -> Result:
+    def of(self, judged: Judged, work: Callable[[Judged, Looks], Result]) -> Result:
         """Return `work` for a clause, cached by the facts that the clause reads."""
         if self._memory is None:
-            return work(one, self)
-        key = (work, id(one.clause), self._numbers_for(one, self._memory))
+            return work(judged, self)
+        key = (work, id(judged.clause), self._numbers_for(judged, self._memory))
         found: Result = self._memory.results.get(key, _NEW)
         if found is _NEW:
-            found = self._memory.results[key] = work(one, self)
+            found = self._memory.results[key] = work(judged, self)
         return found
 
-    def worded(self, one: Judged, task: Hashable, *, work: Callable[[], Result]) -> Result:
+    def worded(self, judged: Judged, task: Hashable, *, work: Callable[[], Result]) -> Result:
         """Return text about a clause, cached by the facts that it reads and that its sentences mention.
 
         Unnamed nodes that agree in these facts count as one, because they produce the same text.
@@ -160,14 +160,14 @@ class Looks:
         memory = self._memory
         if memory is None:
             return work()
-        if id(one.clause) not in memory.worded:
-            memory.worded[id(one.clause)] = _worded_by(one)
-        whole, of_nodes, counts_nodes = memory.worded[id(one.clause)]
+        if id(judged.clause) not in memory.worded:
+            memory.worded[id(judged.clause)] = _worded_by(judged)
+        whole, of_nodes, counts_nodes = memory.worded[id(judged.clause)]
         nodes = self.deployment.listing("nodes")
         kinds = zip(*map(self._of_each_node, of_nodes), strict=True)
         told = tuple(dict.fromkeys(kinds)) if self._nameless and not counts_nodes else (self._numbers["nodes"], len(nodes.items), *kinds)
         listed = (nodes.complete, nodes.sources, bool(nodes.items), self.deployment.name == QUESTION)
-        return memory.recalled((task, id(one.clause), told, listed, *map(self._numbers.__getitem__, whole)), work)
+        return memory.recalled((task, id(judged.clause), told, listed, *map(self._numbers.__getitem__, whole)), work)
 
     @cached_property
     def _nameless(self) -> bool:
@@ -187,10 +187,10 @@ class Looks:
         memory = self._memory
         if memory is None:
             return work()
-        return memory.recalled((task, *[(id(one.clause), self._numbers_for(one, memory)) for one in judged]), work)
+        return memory.recalled((task, *[(id(outcome.clause), self._numbers_for(outcome, memory)) for outcome in judged]), work)
 
-    def _numbers_for(self, one: Judged, memory: Memory) -> Hashable:
-        read = memory.readers.get(id(one.clause))
+    def _numbers_for(self, judged: Judged, memory: Memory) -> Hashable:
+        read = memory.readers.get(id(judged.clause))
         if read is None:
-            read = memory.readers[id(one.clause)] = itemgetter(*_read_by(one) or [""])
+            read = memory.readers[id(judged.clause)] = itemgetter(*_read_by(judged) or [""])
         return read(self._numbers)

@@ -52,7 +52,7 @@ def with_life_cycle(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
     if not releases:
         return answer
     first, *others = releases
-    said = f"{first.name} is in support until {_until(first)}" + "".join(f", {one.name} until {_until(one)}" for one in others)
+    said = f"{first.name} is in support until {_until(first)}" + "".join(f", {release.name} until {_until(release)}" for release in others)
     said += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, ground, as_of=as_of)))
     unknown = [*_unknown(known), *([] if alone else ["whether it is in a cluster"])]
     said += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
@@ -79,12 +79,12 @@ def _in_support(ground: Ground) -> Iterator[_Supported]:
     known = known if PRODUCT in known.values else with_fact(known, PRODUCT, ANY_APPLICATION, source=SUPPOSED)
     if known.listing("nodes").items:
         known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})
-    ground = ground._replace(known=known, packs=tuple(one for one in ground.packs if is_life_cycle(one.pack)))
+    ground = ground._replace(known=known, packs=tuple(pack for pack in ground.packs if is_life_cycle(pack.pack)))
     strict = ground.run(known)
-    certain = {one.clause.id for one in strict if one.code == TRUE}
+    certain = {outcome.clause.id for outcome in strict if outcome.code == TRUE}
     settled = settle(ground, strict=strict)
     found: dict[str, _Supported] = {}
-    for judged in (one for one in settled.judged if one.code == TRUE and ground.counts(one)):
+    for judged in (outcome for outcome in settled.judged if outcome.code == TRUE and ground.counts(outcome)):
         end = last_day(judged.clause, matrices_of(judged), settled.deployment)
         if end is None or (release := release_name(end, judged, known)) is None:
             continue

@@ -112,25 +112,30 @@ def _typed(deployment: Deployment) -> dict[str, Any]:
 
     telling = (words for words in deployment.words if words.fields and says_more(words))
     understood = tuple(Understood(words.words, words.text, dict(words.fields), words.implied) for words in telling)
-    left = tuple(f"{one.words} ({one.text}?)" if one.text else one.words for one in deployment.words if not one.fields)
+    left = tuple(f"{words.words} ({words.text}?)" if words.text else words.words for words in deployment.words if not words.fields)
     return {"understood": understood, "not_understood": left}
 
 
 def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     strict = ground.run(ground.known)
     failed = surely_failing(ground, strict)
-    standing = [one for one in failed if one.stands]
-    perhaps = [one for one in failed if not one.stands and not one.bought]
-    bought = (*(_bought(one) for one in failed if one.bought), *_waived(ground, strict))
+    standing = [failure for failure in failed if failure.stands]
+    perhaps = [failure for failure in failed if not failure.stands and not failure.bought]
+    bought = (*(_bought(failure) for failure in failed if failure.bought), *_waived(ground, strict))
     looks = Looks(whole, ground.memory)
-    problems = (*_worst_first(standing, looks), *_once(problem_of(one, looks) for one in perhaps))
+    problems = (*_worst_first(standing, looks), *_once(problem_of(failure, looks) for failure in perhaps))
     if not standing and (others := other_systems(whole)):
-        silent = tuple(f"Does any vendor support this on {one}?" for one in others)
+        silent = tuple(f"Does any vendor support this on {system}?" for system in others)
         return Answer(
             NOT_COVERED, "", findings=problems, fine=bought, not_covered=silent, found="" if brief else what_runs(ground.known, whole)
         )
-    if not standing and (unknown := [one for one in IDENTITY if not is_known(one.field, ground.known)] + application_in_doubt(ground)):
-        asked = tuple(Asked(one.question, (one.field,), how_to_find(one.field, ground.known, read_by=ground.read_by)) for one in unknown)
+    if not standing and (
+        unknown := [identity for identity in IDENTITY if not is_known(identity.field, ground.known)] + application_in_doubt(ground)
+    ):
+        asked = tuple(
+            Asked(identity.question, (identity.field,), how_to_find(identity.field, ground.known, read_by=ground.read_by))
+            for identity in unknown
+        )
         notes = () if brief else component_notes(ground.known, strict)
         return Answer(OPEN, "", findings=problems, fine=bought, questions=asked, third_party=notes)
     unsupported = bool(standing) and standing[0].level is Level.UNSUPPORTED
@@ -149,7 +154,7 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
         return made._replace(status=NOT_SUPPORTED)
     made = made if brief else made._replace(advice=advice_of(settled.judged, ground.known))
     made = _with_first_end(made, ground, settled, stated=whole)
-    waiting = [(one, missing) for one, missing in settled.open(ground) if missing]
+    waiting = [(judged, missing) for judged, missing in settled.open(ground) if missing]
     assumed = assumptions(ground, settled, strict, answered=found.read)
     questions = ranked_questions(ground, settled, lacking=found.lacking, waiting=waiting, assumed=assumed, unless_bought=perhaps)
     made = made._replace(questions=questions, assumed=(*found.conditions, *assumed))
@@ -176,16 +181,18 @@ def _worst_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:
     own_words = dict(worded(failure, looks) for failure in failed)
     ended = {failure.judged.clause.id for failure in failed if is_life_cycle(failure.judged.pack)}
     problems = _once(own_words)
-    shared = Counter(one.text for one in problems)
-    order = {one: number for number, one in enumerate(dict.fromkeys(one.status for one in problems))}
-    return sorted(problems, key=lambda one: (order[one.status], one.clause not in ended, not own_words[one], -shared[one.text]))
+    shared = Counter(problem.text for problem in problems)
+    order = {status: number for number, status in enumerate(dict.fromkeys(problem.status for problem in problems))}
+    return sorted(
+        problems, key=lambda problem: (order[problem.status], problem.clause not in ended, not own_words[problem], -shared[problem.text])
+    )
 
 
 def _once(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     """Remove problems that repeat the text of an earlier problem of the same vendor."""
     found: dict[tuple[str, str], Problem] = {}
-    for one in problems:
-        found.setdefault((one.issuer, one.text), one)
+    for problem in problems:
+        found.setdefault((problem.issuer, problem.text), problem)
     return tuple(found.values())
 
 
@@ -193,7 +200,7 @@ def _offer_scope(offers: Sequence[str], strict: Iterable[Judged]) -> list[str]:
     """Return what an offer provides, if exactly one was bought and a document describes it."""
     if len(offers) != 1:
         return []
-    gives = [one.clause.says.rstrip(".") for one in strict if one.code == TRUE and "what-was-bought" in one.clause.answers]
+    gives = [judged.clause.says.rstrip(".") for judged in strict if judged.code == TRUE and "what-was-bought" in judged.clause.answers]
     return [f"{offers[0]}: {text[0].lower()}{text[1:]}" for text in gives[:1]]
 
 
@@ -204,21 +211,21 @@ def _bought(failure: Failure) -> Fine:
 
 def _waived(ground: Ground, strict: Iterable[Judged]) -> Iterator[Fine]:
     """Yield each waived failure with its vendor and expiry, and the remaining level if that is less than full support."""
-    for one in strict if ground.waived else ():
-        waiver = ground.waived.get(one.clause.id)
-        if waiver is not None and one.code == FALSE:
-            matter = matter_of(one.clause, one.pack, ground.known)
-            left = ", with limited support" if ground.counts(one) else ""
+    for judged in strict if ground.waived else ():
+        waiver = ground.waived.get(judged.clause.id)
+        if waiver is not None and judged.code == FALSE:
+            matter = matter_of(judged.clause, judged.pack, ground.known)
+            left = ", with limited support" if ground.counts(judged) else ""
             said = (
                 f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference}){left}: {matter}"
             )
-            yield Fine(issuer=one.pack.issuer, clause=one.clause.id, text=said, by_waiver=True)
+            yield Fine(issuer=judged.pack.issuer, clause=judged.clause.id, text=said, by_waiver=True)
 
 
 def _with_first_end(answer: Answer, ground: Ground, settled: Settled, *, stated: Deployment) -> Answer:
     """Add the next date after which a passing requirement fails, and what ends then. Only a `stated` release gives a date."""
-    waivers = [ground.waived[one.clause.id] for one in settled.judged if one.code == FALSE and one.clause.id in ground.waived]
-    ends = [(one.ending.last_day, f"the waiver {one.reference} ends", "") for one in waivers]
+    waivers = [ground.waived[judged.clause.id] for judged in settled.judged if judged.code == FALSE and judged.clause.id in ground.waived]
+    ends = [(waiver.ending.last_day, f"the waiver {waiver.reference} ends", "") for waiver in waivers]
     holding = (judged for judged in settled.judged if judged.code == TRUE and ground.counts(judged))
     found = [(end, judged) for judged in holding if (end := settled.looks.of(judged, _last_day)) is not None]
     for end, judged in sorted(found, key=lambda pair: pair[0].day):
@@ -232,5 +239,5 @@ def _with_first_end(answer: Answer, ground: Ground, settled: Settled, *, stated:
     return answer._replace(until=until, ends=text, ending_release=name)
 
 
-def _last_day(one: Judged, looks: Looks) -> End | None:
-    return last_day(one.clause, matrices_of(one), looks.deployment)
+def _last_day(judged: Judged, looks: Looks) -> End | None:
+    return last_day(judged.clause, matrices_of(judged), looks.deployment)

@@ -19,7 +19,7 @@ RELEASE, MINOR, BOUGHT, EDITION = "nodes.os.release", "nodes.os.minor_release", 
 
 def roadmap_of(ground: Ground, minors: MinorReleases) -> Pack | None:
     """Return the pack with the dates of minor releases, if it is loaded."""
-    return next((one.pack for one in ground.packs if any(first.id == minors.document for first in one.pack.documents[:1])), None)
+    return next((pack.pack for pack in ground.packs if any(first.id == minors.document for first in pack.pack.documents[:1])), None)
 
 
 def minor_of(node: Values, minors: MinorReleases) -> str:
@@ -29,13 +29,13 @@ def minor_of(node: Values, minors: MinorReleases) -> str:
 
 def last_days(pack: Pack, number: str, minors: MinorReleases) -> dict[str, str]:
     """Return the last date of fixes for a minor release, without an offer and with each offer sold for it."""
-    days = {one.id.partition(".")[2]: row.dates.until or "" for one in pack.matrices for row in one.rows if row.id == number}
+    days = {matrix.id.partition(".")[2]: row.dates.until or "" for matrix in pack.matrices for row in matrix.rows if row.id == number}
     return {name: day for name, day in days.items() if name in (minors.table, *minors.offers)}
 
 
 def with_minor_release(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
     """Add a caveat if a node is past the end of fixes for its minor release."""
-    nodes = [one.values for one in ground.known.listing("nodes").items if MINOR in one.values]
+    nodes = [node.values for node in ground.known.listing("nodes").items if MINOR in node.values]
     said = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, ground, as_of=as_of))), None)
     return answer._replace(caveats=(*answer.caveats, said)) if said else answer
 
@@ -52,5 +52,5 @@ def fixes_ended(node: Values, ground: Ground, *, as_of: str) -> str:
     # The data has no dates for other offers.
     if last is None or as_of <= last or (isinstance(bought, str) and bought not in minors.offers):
         return ""
-    sold = joined([name_of(BOUGHT, one) for one, day in days.items() if as_of <= day], "or")
+    sold = joined([name_of(BOUGHT, offer) for offer, day in days.items() if as_of <= day], "or")
     return f"fixes for {minors.name} {number} ended on {day_in_words(last)}" + (f" (later with {sold})" if sold else "")

@@ -18,11 +18,11 @@ SYSTEM = "nodes.os.release"
 
 def other_systems(deployment: Deployment) -> list[str]:
     """Return the systems that evidence or typed words name, if a node has no release."""
-    facts = [one.fact(SYSTEM) for one in deployment.listing("nodes").items if SYSTEM not in one.values]
+    facts = [node.fact(SYSTEM) for node in deployment.listing("nodes").items if SYSTEM not in node.values]
     if deployment.listing("nodes").items and not facts:
         return []
-    said = [one.reason for one in facts if isinstance(one, Unknown) and one.sources and not one.disputed]
-    text = "\n".join({*said, *(one.words for one in deployment.words if not one.fields)})
+    said = [fact.reason for fact in facts if isinstance(fact, Unknown) and fact.sources and not fact.disputed]
+    text = "\n".join({*said, *(words.words for words in deployment.words if not words.fields)})
     return [system.name for system in systems_without_policy() if any(_has_word(text, word) for word in system.words)] if text else []
 
 

@@ -213,6 +213,6 @@ class Answer(NamedTuple):
     def matters(self) -> tuple[tuple[Problem, ...], ...]:
         """The distinct problems; findings with the same text are grouped."""
         found: dict[tuple[str, str, str | None], list[Problem]] = {}
-        for one in self.findings:
-            found.setdefault((one.status, one.text, one.unless), []).append(one)
+        for finding in self.findings:
+            found.setdefault((finding.status, finding.text, finding.unless), []).append(finding)
         return tuple(map(tuple, found.values()))

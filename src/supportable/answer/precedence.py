@@ -22,15 +22,15 @@ _RULES = {"later-document": "the later one", "narrower-subject": "the more speci
 
 def with_precedence(answer: Answer, ground: Ground, *, settled: Settled) -> Answer:
     """Add the conflicts between documents that affect the answer."""
-    found = {one.text: one for one in _contradictions(answer, ground, settled=settled)}
+    found = {contradiction.text: contradiction for contradiction in _contradictions(answer, ground, settled=settled)}
     return answer._replace(contradictions=tuple(found.values()))
 
 
 def _contradictions(answer: Answer, ground: Ground, *, settled: Settled) -> Iterator[Precedence]:
-    decided = {one.clause.id: one for one in settled.judged if one.code in (TRUE, FALSE)}
-    blamed = {one.clause for one in answer.findings}
-    cited = blamed | {one.clause for one in answer.fine}
-    for clause in (one for compiled in ground.packs for one in compiled.pack.clauses if one.yields_to and not one.part_of):
+    decided = {judged.clause.id: judged for judged in settled.judged if judged.code in (TRUE, FALSE)}
+    blamed = {finding.clause for finding in answer.findings}
+    cited = blamed | {check.clause for check in answer.fine}
+    for clause in (clause for compiled in ground.packs for clause in compiled.pack.clauses if clause.yields_to and not clause.part_of):
         for rule in clause.yields_to:
             prevailing = decided.get(rule.clause)
             if prevailing is None or rule.rule not in _RULES:
@@ -52,7 +52,7 @@ def _says_otherwise(clause: Clause, prevailing: Judged, *, settled: Settled, bla
 
 def _told(clause: Clause, prevailing: Judged, *, rule: YieldsTo) -> Precedence:
     pack = prevailing.pack
-    first, second = (pack.document(one.citation.document).title for one in (prevailing.clause, clause))
+    first, second = (pack.document(cited.citation.document).title for cited in (prevailing.clause, clause))
     text = (
         f'Two {issuer_name(pack.issuer)} documents disagree: "{first}" takes precedence over "{second}" as {_RULES[rule.rule]}. {rule.why}'
     )

@@ -45,9 +45,9 @@ def solve(looks: Looks, waiting: Sequence[Waiting], ground: Ground) -> Solved:
     values: Values = {}
     asked: set[str] = set()
     for group in _groups(waiting):
-        found = looks.recalled(_search, (one.judged for one in group), work=partial(_search, looks.deployment, group, ground))
+        found = looks.recalled(_search, (member.judged for member in group), work=partial(_search, looks.deployment, group, ground))
         if found is None:
-            asked |= {name for one in group for name in one.fields}
+            asked |= {name for member in group for name in member.fields}
         else:
             values |= found
     return Solved(values, frozenset(asked))
@@ -56,15 +56,15 @@ def solve(looks: Looks, waiting: Sequence[Waiting], ground: Ground) -> Solved:
 def _groups(waiting: Sequence[Waiting]) -> list[list[Waiting]]:
     """Return the clauses in groups that share no field."""
     groups: list[list[Waiting]] = []
-    for one in waiting:
-        joined = [group for group in groups if any(not one.fields.isdisjoint(other.fields) for other in group)]
+    for member in waiting:
+        joined = [group for group in groups if any(not member.fields.isdisjoint(other.fields) for other in group)]
         groups = [group for group in groups if group not in joined]
-        groups.append([other for group in joined for other in group] + [one])
+        groups.append([other for group in joined for other in group] + [member])
     return groups
 
 
 def _search(deployment: Deployment, group: Sequence[Waiting], ground: Ground) -> Values | None:
-    fields = sorted({name for one in group for name in one.fields})
+    fields = sorted({name for member in group for name in member.fields})
     candidates = {name: list(_candidates(name, group)) for name in fields}
     # The field with the fewest values first: a dead end shows early.
     fields.sort(key=lambda name: len(candidates[name]))
@@ -80,45 +80,45 @@ def _search(deployment: Deployment, group: Sequence[Waiting], ground: Ground) ->
             if tries > TRIES_MAX:
                 return None
             values = {**so_far, name: value}
-            if any(one.items() <= values.items() for one in dead_ends):
+            if any(dead_end.items() <= values.items() for dead_end in dead_ends):
                 continue
             longer, last = put(made, {name: value}), len(values) == len(fields)
             unmet = _unmet(narrow_first, codes_of(longer), last=Looks(longer) if last else None)
             if unmet is not None:
-                dead_ends.append({one: values[one] for one in unmet.fields if one in values})
+                dead_ends.append({field: values[field] for field in unmet.fields if field in values})
             elif (found := values if last else below(values, longer)) is not None:
                 return found
         return None
 
-    narrow_first = sorted(group, key=lambda one: len(one.fields))
-    codes_of = ground.runner([one.judged for one in narrow_first])
+    narrow_first = sorted(group, key=lambda member: len(member.fields))
+    codes_of = ground.runner([member.judged for member in narrow_first])
     return below({}, deployment)
 
 
 def _unmet(group: Sequence[Waiting], codes: Iterator[int], *, last: Looks | None) -> Waiting | None:
     """Return the first clause that fails; after the `last` value also one that these values leave unknown."""
     unknown = []
-    for one, code in zip(group, codes, strict=True):
+    for member, code in zip(group, codes, strict=True):
         if code == FALSE:
-            return one
+            return member
         if code == UNKNOWN:
-            unknown.append(one)
-    return None if last is None else next((one for one in unknown if not _waits_for_others(one, last)), None)
+            unknown.append(member)
+    return None if last is None else next((member for member in unknown if not _waits_for_others(member, last)), None)
 
 
-def _waits_for_others(one: Waiting, looks: Looks) -> bool:
+def _waits_for_others(waiting: Waiting, looks: Looks) -> bool:
     """Return whether an undecided clause needs a fact that has no default; these values can then do no more for it."""
-    applies, requires = looks.at(one.judged)
-    return any(read.field not in one.fields for read in (*applies.missing, *requires.missing))
+    applies, requires = looks.at(waiting.judged)
+    return any(read.field not in waiting.fields for read in (*applies.missing, *requires.missing))
 
 
 def _candidates(name: str, group: Sequence[Waiting]) -> Iterator[Value | _Absent]:
     """Yield the values of a field that these clauses distinguish: those they name first, in descending order."""
     atoms = [
         condition
-        for one in group
-        if name in one.fields
-        for condition in conditions_read(one.judged.clause, one.judged.pack.matrices)
+        for member in group
+        if name in member.fields
+        for condition in conditions_read(member.judged.clause, member.judged.pack.matrices)
         if isinstance(condition, (Is, Order, Present)) and condition.field == name
     ]
     named = {value for atom in atoms if isinstance(atom, Is) for value in atom.values}

@@ -31,7 +31,7 @@ def cell_in_words(cell: Is | Order | Present) -> str:
     """
     match cell:
         case Is(field, values):
-            return joined([name_of(field, one) for one in values], "or")
+            return joined([name_of(field, value) for value in values], "or")
         case Order(field, operator, bound):
             return _ORDER[operator].format(name_of(field, bound))
         case _:
@@ -54,7 +54,7 @@ def days_in_words(as_of: str, known: str) -> str:
     >>> days_in_words("2026-12-18", "2026-12-18"), days_in_words("2009-06-30", "2026-12-18")
     ('18 December 2026', '30 June 2009, based on documents published up to 18 December 2026')
     """
-    day, until = (day_in_words(one) if one.count("-") == 2 else one for one in (as_of, known))
+    day, until = (day_in_words(date) if date.count("-") == 2 else date for date in (as_of, known))
     return day if day == until else f"{day}, based on documents published up to {until}"
 
 
@@ -69,7 +69,7 @@ def joined(words: Sequence[str], last: str = "and") -> str:
 
 def nodes_named(names: Iterable[str]) -> str | None:
     """Return nodes by name, or their number where they are many."""
-    known = [one for one in dict.fromkeys(names) if one and one != UNNAMED and not one.startswith("(")]
+    known = [name for name in dict.fromkeys(names) if name and name != UNNAMED and not name.startswith("(")]
     if not known:
         return None
     return joined(known) if len(known) <= NAMES_MAX else f"{joined(known[: NAMES_MAX - 1], 'and')} and {len(known) - NAMES_MAX + 1} more"
@@ -83,7 +83,7 @@ class Places:
     ) -> None:
         self.issuer = issuer
         self.deployment = deployment
-        self.reads = [one for one in reads if isinstance(one.fact, Known)]
+        self.reads = [read for read in reads if isinstance(read.fact, Known)]
         self.end = end
         self.ended_by = ended_by
 
@@ -102,9 +102,9 @@ class Places:
             named = self.reads if self.deployment.name != QUESTION else ()
             return nodes_named(read.item for read in named if read.item is not None and read.field.startswith("nodes"))
         # "Azure", not "Azure 2025": an assumed version is not shown.
-        if place == "nodes.hypervisor_version" and all(is_supposed(one.fact(place)) for one in self.deployment.listing("nodes").items):
+        if place == "nodes.hypervisor_version" and all(is_supposed(node.fact(place)) for node in self.deployment.listing("nodes").items):
             return None
-        values = [one.fact.value for one in self.reads if one.field == place and isinstance(one.fact, Known)] or self._known(place)
+        values = [read.fact.value for read in self.reads if read.field == place and isinstance(read.fact, Known)] or self._known(place)
         # "SLES 16 is not supported", not "SLES 16 no service pack"; where some have one, all are named.
         if place.endswith(".service_pack") and set(values) == {0}:
             return "without a service pack" if place in self.ended_by else None
@@ -113,7 +113,7 @@ class Places:
     def _known(self, field: str) -> list[Value | _Absent]:
         listing = FIELDS[field].listing
         found = self.deployment.listing(listing).items if listing else (self.deployment,)
-        return [one.values[field] for one in found if field in one.values and one.values[field] is not ABSENT]
+        return [owner.values[field] for owner in found if field in owner.values and owner.values[field] is not ABSENT]
 
 
 def names_of(field: str, values: Iterable[Value | _Absent]) -> list[str]:

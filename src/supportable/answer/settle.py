@@ -34,9 +34,9 @@ class Settled(NamedTuple):
 
     def open(self, ground: Ground) -> Iterator[tuple[Judged, tuple[Read, ...]]]:
         """Yield each undecided requirement with its missing facts, which are empty if the document itself is silent."""
-        for one in self.judged:
-            if one.code == UNKNOWN and ground.counts(one):
-                yield one, self.looks.of(one, _missing)
+        for outcome in self.judged:
+            if outcome.code == UNKNOWN and ground.counts(outcome):
+                yield outcome, self.looks.of(outcome, _missing)
 
 
 def settle(ground: Ground, *, mending: bool = False, strict: Sequence[Judged] = ()) -> Settled:
@@ -46,7 +46,7 @@ def settle(ground: Ground, *, mending: bool = False, strict: Sequence[Judged] = 
     it.
     """
     strict = strict or ground.run(ground.known)
-    failing = {one.clause.id for one in strict if one.code == FALSE}
+    failing = {outcome.clause.id for outcome in strict if outcome.code == FALSE}
     asked = set(doubted(ground.known))
     for _ in range(ROUNDS_MAX):
         supposed = with_updates_of_the_day(suppose(ground.known, asked), ground, strict=strict)
@@ -68,26 +68,26 @@ def settle(ground: Ground, *, mending: bool = False, strict: Sequence[Judged] = 
 def _broken(ground: Ground, judged: Iterable[Judged], failing: set[str], looks: Looks, mending: bool) -> set[str]:
     """Return the assumed fields that make an otherwise undecided requirement fail."""
     found: set[str] = set()
-    for one in judged:
-        if one.code == FALSE and ground.counts(one) and one.clause.id not in failing:
-            applies, requires = looks.at(one)
+    for outcome in judged:
+        if outcome.code == FALSE and ground.counts(outcome) and outcome.clause.id not in failing:
+            applies, requires = looks.at(outcome)
             found |= supposed_in(requires.reads) or (set() if mending else supposed_in(applies.reads))
     return found
 
 
 def _waiting(ground: Ground, judged: Iterable[Judged], looks: Looks) -> Iterator[Waiting]:
     """Yield the requirements that depend only on "as required" fields."""
-    for one in judged:
-        if one.code != UNKNOWN or not ground.counts(one):
+    for outcome in judged:
+        if outcome.code != UNKNOWN or not ground.counts(outcome):
             continue
-        missing = looks.of(one, _missing)
+        missing = looks.of(outcome, _missing)
         if missing and all(read.fact is REQUIRED for read in missing):
-            yield Waiting(one, frozenset(read.field for read in missing))
+            yield Waiting(outcome, frozenset(read.field for read in missing))
 
 
-def _missing(one: Judged, looks: Looks) -> tuple[Read, ...]:
+def _missing(judged: Judged, looks: Looks) -> tuple[Read, ...]:
     """Return the facts that a clause waits for."""
-    applies, requires = looks.at(one)
+    applies, requires = looks.at(judged)
     return tuple(dict.fromkeys(read for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)))
 
 

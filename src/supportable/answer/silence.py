@@ -21,15 +21,15 @@ def with_silence(
     answer: Answer, sought: Sequence[LookedFor], *, deployment: Deployment, fields: Collection[str], silent: Sequence[Judged] = ()
 ) -> Answer:
     """Return the answer with the documents that are missing for open questions about `fields`, and those of the `silent` clauses."""
-    clauses = {one.clause.id for one in silent}
-    missing = [one.text for one in sought if _would_answer(one, fields, clauses=clauses) and one.is_about(deployment)]
-    read = {one.clause.citation.document: passage_of(one) for one in reversed(silent)}
+    clauses = {judged.clause.id for judged in silent}
+    missing = [document.text for document in sought if _would_answer(document, fields, clauses=clauses) and document.is_about(deployment)]
+    read = {judged.clause.citation.document: passage_of(judged) for judged in reversed(silent)}
     return answer._replace(silent=tuple(reversed(read.values())), looked_for=tuple(dict.fromkeys(missing)))
 
 
 def silence_in_words(answer: Answer) -> list[str]:
     """Return which documents are silent and which are missing, a sentence each."""
-    read = joined(list(dict.fromkeys(f'"{one.document}"' for one in answer.silent)))
+    read = joined(list(dict.fromkeys(f'"{passage.document}"' for passage in answer.silent)))
     said = {"Documents that do not address it": read, "Documents that could not be found": "; ".join(answer.looked_for)}
     return [f"{what}: {documents}." for what, documents in said.items() if documents]
 

@@ -148,7 +148,7 @@ def put(deployment: Deployment, values: Mapping[str, Value | _Absent]) -> Deploy
         if FIELDS[name].listing is None:
             facts[name], known[name] = fact, value
         else:
-            items = like(items, [_with(one, name, fact) for one in items])
+            items = like(items, [_with(node, name, fact) for node in items])
     listings = {**deployment.listings, "nodes": deployment.listing("nodes")._replace(items=items)}
     return deployment._replace(facts=facts, listings=listings, values=known)
 

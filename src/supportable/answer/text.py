@@ -93,13 +93,13 @@ def _labelled(label: str, text: str, width: int, paint: Paint, code: str) -> Ite
 
 
 def _problems(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
-    several = len({one.issuer for one in answer.findings}) > 1
+    several = len({finding.issuer for finding in answer.findings}) > 1
     for number, alike in enumerate(answer.matters[:FAILURES_MAX]):
         if number:
             yield ""
-        one = alike[0]
-        label, code = ("FAIL", "31" if one.status == NOT_SUPPORTED else "33") if one.unless is None else ("?", "36")
-        yield from _labelled(label, one.text, width, paint, code)
+        problem = alike[0]
+        label, code = ("FAIL", "31" if problem.status == NOT_SUPPORTED else "33") if problem.unless is None else ("?", "36")
+        yield from _labelled(label, problem.text, width, paint, code)
         yield from _details(alike, several, width)
     more = len(answer.matters) - FAILURES_MAX
     if more > 0:
@@ -111,14 +111,14 @@ def _details(alike: Sequence[Problem], several: bool, width: int) -> Iterator[st
     first = alike[0]
     if first.unless is not None:
         yield from filled(f"Unless {first.unless}.", width, _LABEL, _LABEL)
-    fix = next((one.fix for one in alike if one.fix), None)
+    fix = next((problem.fix for problem in alike if problem.fix), None)
     if fix:
         yield from filled(printable(f"Fix: {fix}"), width, _LABEL, _LABEL + 5)
-    for one in alike:
-        said = f'{issuer_name(one.issuer)}: "{one.words}"' if one.words else issuer_name(one.issuer) if several else ""
-        source = f"{said} ({one.document})" if said else f"Source: {one.document}"
+    for problem in alike:
+        said = f'{issuer_name(problem.issuer)}: "{problem.words}"' if problem.words else issuer_name(problem.issuer) if several else ""
+        source = f"{said} ({problem.document})" if said else f"Source: {problem.document}"
         yield from filled(printable(source), width, _LABEL, _LABEL + 2)
-    found = dict.fromkeys(place for one in alike for place in one.where if place.file is not None)
+    found = dict.fromkeys(place for problem in alike for place in problem.where if place.file is not None)
     lines: dict[str, list[int]] = {}
     for place in found:
         lines.setdefault(str(place.file), []).extend([place.line] if place.line else [])
@@ -129,7 +129,7 @@ def _details(alike: Sequence[Problem], several: bool, width: int) -> Iterator[st
 
 def _in_file(file: str, lines: list[int]) -> str:
     if len(lines) > 1:
-        return f"{file} (lines {joined(_few([str(one) for one in lines], LINES_MAX))})"
+        return f"{file} (lines {joined(_few([str(line) for line in lines], LINES_MAX))})"
     return f"{file}:{lines[0]}" if lines else file
 
 
@@ -184,13 +184,13 @@ def _found(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 
 def _not_covered(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
-    for one in answer.not_covered[:COVERED_MAX]:
-        yield from _labelled("?", one, width, paint, "36")
+    for text in answer.not_covered[:COVERED_MAX]:
+        yield from _labelled("?", text, width, paint, "36")
     if len(answer.not_covered) > COVERED_MAX:
         yield from filled(f"{len(answer.not_covered) - COVERED_MAX} more: `--full` lists them", width, _LABEL, _LABEL)
     if answer.not_covered:
-        for one in (*silence_in_words(answer), "No known document answers this. Ask the vendor."):
-            yield from filled(printable(one), width, _LABEL, _LABEL + 2)
+        for text in (*silence_in_words(answer), "No known document answers this. Ask the vendor."):
+            yield from filled(printable(text), width, _LABEL, _LABEL + 2)
 
 
 def _notes(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
@@ -201,19 +201,19 @@ def _notes(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 
 def _contradictions(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
-    for one in answer.contradictions[:CONTRADICTIONS_MAX]:
-        yield from _labelled("note", one.text, width, paint, "36")
+    for contradiction in answer.contradictions[:CONTRADICTIONS_MAX]:
+        yield from _labelled("note", contradiction.text, width, paint, "36")
 
 
 def _fine(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     shown_above = answer.only_rule is not None and bool(answer.passages)
-    for one in () if shown_above else answer.fine[_passed_first(answer) : FINE_MAX]:
-        yield from _labelled("ok", one.text, width, paint, "32")
+    for check in () if shown_above else answer.fine[_passed_first(answer) : FINE_MAX]:
+        yield from _labelled("ok", check.text, width, paint, "32")
 
 
 def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield the assumptions, except those that appear as questions."""
-    taken = _sayings([one for one in answer.assumed if not one.ask])
+    taken = _sayings([assumption for assumption in answer.assumed if not assumption.ask])
     shown: list[str] = []
     while taken and (not shown or len("; ".join((*shown, taken[0]))) < ASSUMED_LINES * width - _ROOM):
         shown.append(taken.pop(0))
@@ -223,7 +223,7 @@ def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
 
 
 def _sayings(assumed: Sequence[Assumed]) -> list[str]:
-    return list(dict.fromkeys(one.text for one in assumed))
+    return list(dict.fromkeys(assumption.text for assumption in assumed))
 
 
 def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
@@ -231,16 +231,16 @@ def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
         return
     several = len(answer.questions) > 1
     yield "  Questions that could change the result, most important first:" if several else "  Question that could change the result:"
-    for one in answer.questions:
-        yield from filled(printable(f"- {one.text}"), width, 4, 6)
-        if one.how and one.how != "Ask the administrator":
-            yield from filled(printable(one.how), width, 6, 6)
+    for question in answer.questions:
+        yield from filled(printable(f"- {question.text}"), width, 4, 6)
+        if question.how and question.how != "Ask the administrator":
+            yield from filled(printable(question.how), width, 6, 6)
 
 
 def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield how typed words were interpreted, and which were not recognised."""
-    taken = [f"`{one.words}` is {one.text}" for one in answer.understood if not one.implied]
-    implied = [f"{one.text} ({one.words})" for one in answer.understood if one.implied]
+    taken = [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]
+    implied = [f"{part.text} ({part.words})" for part in answer.understood if part.implied]
     for label, parts in (("Recognised", taken), ("Implied, not stated", implied)):
         if parts:
             yield from filled(printable(f"{label}: {'; '.join(parts)}."), width, 2, 4)

@@ -13,13 +13,16 @@ from supportable.facts.deployment import Deployment, Item, fact_of, values_of
 def with_unnamed(deployment: Deployment) -> tuple[Deployment, Assumed | None]:
     """Return the deployment with these facts and the assumption made; unchanged and `None` if there are none or they disagree."""
     loose, nodes = deployment.unattributed, deployment.listing("nodes")
-    facts = {field: fact_of([one for one in loose if one.field == field]) for field in dict.fromkeys(one.field for one in loose)}
+    facts = {
+        field: fact_of([observation for observation in loose if observation.field == field])
+        for field in dict.fromkeys(observation.field for observation in loose)
+    }
     values = values_of(facts)
-    lacking = tuple(field for field in facts if any(field not in one.facts for one in nodes.items))
-    differ = any(one.values.get(field) != value for one in nodes.items for field, value in values.items() if field in one.facts)
+    lacking = tuple(field for field in facts if any(field not in node.facts for node in nodes.items))
+    differ = any(node.values.get(field) != value for node in nodes.items for field, value in values.items() if field in node.facts)
     if not lacking or differ or len(values) < len(facts):
         return deployment, None
-    items = tuple(Item(one.name, {**facts, **one.facts}, values | one.values) for one in nodes.items)
+    items = tuple(Item(node.name, {**facts, **node.facts}, values | node.values) for node in nodes.items)
     assumed = Assumed(
         text=f"every node is configured like the machine in {loose[0].source.file}",
         fields=("nodes", *lacking),

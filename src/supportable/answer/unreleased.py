@@ -32,8 +32,8 @@ _OF_THE_PRODUCT = {"workload.service_pack": "SP", "workload.cumulative_update": 
 
 def unreleased(judged: Iterable[Judged]) -> list[str]:
     """Return a question for each statement by which the update that was named does not exist."""
-    found = [one for one in judged if one.code == TRUE and UNRELEASED in one.clause.answers]
-    return [one.clause.says if _by_day(one) else f"Is there such {_named(one)}? {one.clause.says}" for one in found]
+    found = [outcome for outcome in judged if outcome.code == TRUE and UNRELEASED in outcome.clause.answers]
+    return [outcome.clause.says if _by_day(outcome) else f"Is there such {_named(outcome)}? {outcome.clause.says}" for outcome in found]
 
 
 def unknown_versions(known: Deployment) -> Iterator[str]:
@@ -43,34 +43,39 @@ def unknown_versions(known: Deployment) -> Iterator[str]:
             yield f"Is there such a release as {entry.name} {version}? The latest known release is {entry.newest}."
 
 
-def _named(one: Judged) -> str:
-    read = fields_read(one.clause, one.pack.matrices)
+def _named(judged: Judged) -> str:
+    read = fields_read(judged.clause, judged.pack.matrices)
     return next((what for field, what in _NOT_UPDATES.items() if field in read), "an update")
 
 
 def is_early(judged: Iterable[Judged], field: str) -> bool:
     """Return whether a dated table says that the release in this field had not been released yet."""
-    found = (one for one in judged if one.code == TRUE and UNRELEASED in one.clause.answers and _by_day(one))
-    return any(field in fields_read(one.clause, one.pack.matrices) for one in found)
+    found = (outcome for outcome in judged if outcome.code == TRUE and UNRELEASED in outcome.clause.answers and _by_day(outcome))
+    return any(field in fields_read(outcome.clause, outcome.pack.matrices) for outcome in found)
 
 
 def taken_for_released(judged: Iterable[Judged], unnamed: Collection[str]) -> Iterator[Assumed]:
     """Yield the assumption that only released updates are installed, for assumed fields that no other assumption lists."""
-    waiting = (one for one in judged if one.code == UNKNOWN and UNRELEASED in one.clause.answers)
-    fields = {name for one in waiting for name in fields_read(one.clause, one.pack.matrices) if name.endswith(_NUMBERS) and name in unnamed}
+    waiting = (outcome for outcome in judged if outcome.code == UNKNOWN and UNRELEASED in outcome.clause.answers)
+    fields = {
+        name
+        for outcome in waiting
+        for name in fields_read(outcome.clause, outcome.pack.matrices)
+        if name.endswith(_NUMBERS) and name in unnamed
+    }
     if fields:
         yield Assumed(text="only released updates", fields=tuple(sorted(fields)), value=None, ask=False, why="No others can be installed.")
 
 
 def only_announced(judged: Iterable[Judged]) -> tuple[str, ...]:
     """Return the caveat for a stated update that the documents only announce."""
-    announced = any(one.code == TRUE and "announced-update" in one.clause.answers for one in judged)
+    announced = any(outcome.code == TRUE and "announced-update" in outcome.clause.answers for outcome in judged)
     return ("that update was announced, and no known document confirms its release",) if announced else ()
 
 
 def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Iterable[Judged]) -> Supposed:
     """For a past date, assume the latest update that was available then."""
-    waiting = [one for one in strict if one.code == UNKNOWN and UNRELEASED in one.clause.answers and _by_day(one)]
+    waiting = [outcome for outcome in strict if outcome.code == UNKNOWN and UNRELEASED in outcome.clause.answers and _by_day(outcome)]
     if not waiting:
         return supposed
     deployment, entries, looks = supposed.deployment, dict(supposed.entries), Looks(ground.known, ground.memory)
@@ -93,6 +98,6 @@ def _latest(field: str, ground: Ground, waiting: Sequence[Judged]) -> int | None
     return next((number for number in range(UPDATES_MAX) if TRUE in codes(put(ground.known, {field: number + 1}))), None)
 
 
-def _by_day(one: Judged) -> bool:
+def _by_day(judged: Judged) -> bool:
     """Return whether a statement reads a dated table."""
-    return any(isinstance(condition, InMatrix) for condition in walk(one.clause.applies))
+    return any(isinstance(condition, InMatrix) for condition in walk(judged.clause.applies))

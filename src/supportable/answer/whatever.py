@@ -37,18 +37,18 @@ def application_in_doubt(ground: Ground) -> list[Identity]:
         return [Identity(PRODUCT, _WHICH)]
     usual = _supposing(ground, PRODUCT, ANY_APPLICATION)
     judged = usual.run(usual.known)
-    standing = [one.judged for one in failures(usual.known, _failing(usual, judged), judged) if one.stands]
-    matters = (matter_of(one.clause, one.pack, usual.known) for one in standing[:1])
-    return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {one}") for one in matters]
+    standing = [failure.judged for failure in failures(usual.known, _failing(usual, judged), judged) if failure.stands]
+    matters = (matter_of(outcome.clause, outcome.pack, usual.known) for outcome in standing[:1])
+    return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {problem}") for problem in matters]
 
 
 def surely_failing(ground: Ground, judged: Sequence[Judged]) -> list[Failure]:
     """Return the failures by known facts; unless one ends all support, add those that occur for every unstated value."""
     failing = _failing(ground, judged)
     found = failures(ground.known, failing, judged)
-    if any(one.stands and one.level is Level.UNSUPPORTED for one in found):
+    if any(failure.stands and failure.level is Level.UNSUPPORTED for failure in found):
         return found
-    more = [one.judged for one in _beyond_the_known(ground, {one.clause.id for one in failing})]
+    more = [failure.judged for failure in _beyond_the_known(ground, {failure.clause.id for failure in failing})]
     return failures(ground.known, [*failing, *more], judged) if more else found
 
 
@@ -75,7 +75,7 @@ def _candidates_for(field: str, known: Deployment) -> list[str]:
 
 
 def _failing(ground: Ground, judged: Sequence[Judged]) -> list[Judged]:
-    return [one for one in judged if one.code == FALSE and ground.counts(one)]
+    return [outcome for outcome in judged if outcome.code == FALSE and ground.counts(outcome)]
 
 
 def _supposing(ground: Ground, field: str, value: str) -> Ground:
@@ -86,36 +86,38 @@ def _tried(ground: Ground, field: str, values: Sequence[str], failing: set[str])
     """Yield the certain failures for each value, except the clauses already `failing`."""
     for value in values:
         there = _supposing(ground, field, value)
-        yield [one for one in surely_failing(there, there.run(there.known)) if one.judged.clause.id not in failing]
+        yield [failure for failure in surely_failing(there, there.run(there.known)) if failure.judged.clause.id not in failing]
 
 
 def _whatever_runs(tried: Iterable[list[Failure]]) -> Sequence[Failure]:
     """Return the failures without a special application, provided that no other application does better."""
-    each = []
+    per_value = []
     for failed in tried:
         if not failed:
             return []
-        each.append(failed)
-    usual, certain = each[0], max(map(_worst, each))
+        per_value.append(failed)
+    usual, certain = per_value[0], max(map(_worst, per_value))
     # Report an expired operating system: only specific applications extend its support, and none was named.
-    if any(is_life_cycle(one.judged.pack) and one.level is _worst(usual) for one in usual):
+    if any(is_life_cycle(failure.judged.pack) and failure.level is _worst(usual) for failure in usual):
         return usual
-    return [one for one in usual if one.level >= certain]
+    return [failure for failure in usual if failure.level >= certain]
 
 
 def _whichever(known: Deployment, tried: Iterable[list[Failure]]) -> Sequence[Failure]:
     """Return the failures that the same stated fact causes for every value."""
-    blamed = stated = set(known.values).union(*(one.values for one in known.listing("nodes").items)).difference(NAMING)
-    each = []
+    blamed = stated = set(known.values).union(*(node.values for node in known.listing("nodes").items)).difference(NAMING)
+    per_value = []
     for failed in tried:
         # Skip releases that are out of support or incompatible with what was stated.
-        if any(one.stands and (is_life_cycle(one.judged.pack) or stated.isdisjoint(_reading(one))) for one in failed):
+        if any(failure.stands and (is_life_cycle(failure.judged.pack) or stated.isdisjoint(_reading(failure))) for failure in failed):
             continue
-        blamed = blamed & {name for one in failed for name in _reading(one)}
+        blamed = blamed & {name for failure in failed for name in _reading(failure)}
         if not blamed:
             return []
-        each.append(failed)
-    return max(([one for one in failed if not blamed.isdisjoint(_reading(one))] for failed in each), key=_worst, default=[])
+        per_value.append(failed)
+    return max(
+        ([failure for failure in failed if not blamed.isdisjoint(_reading(failure))] for failed in per_value), key=_worst, default=[]
+    )
 
 
 def _reading(failure: Failure) -> list[str]:
@@ -123,7 +125,7 @@ def _reading(failure: Failure) -> list[str]:
 
 
 def _worst(failed: Sequence[Failure]) -> Level:
-    return min(one.level for one in failed)
+    return min(failure.level for failure in failed)
 
 
 def with_fact(deployment: Deployment, field: str, value: str | int, *, source: Source) -> Deployment:
@@ -134,6 +136,6 @@ def with_fact(deployment: Deployment, field: str, value: str | int, *, source: S
     else:
         nodes = deployment.listing("nodes")
         named = nodes.items or (Item("node 1", {}, {}), Item("node 2", {}, {}))
-        items = like(named, (Item(one.name, {**one.facts, **fact}, one.values | values_of(fact)) for one in named))
+        items = like(named, (Item(node.name, {**node.facts, **fact}, node.values | values_of(fact)) for node in named))
         listings = {**listings, "nodes": nodes._replace(items=items)}
     return deployment_of(deployment.name, facts, listings, deployment.unattributed)._replace(words=deployment.words)

@@ -21,9 +21,9 @@ _WORDS = {SUPPORTED: "supported", LIMITED: "limited support", NOT_SUPPORTED: "no
 _SYSTEM = "nodes.os.release"
 
 
-def of_alternatives(each: Mapping[str, Answer]) -> Answer:
+def of_alternatives(by_name: Mapping[str, Answer]) -> Answer:
     """Return the answer for alternatives, by their names, with the findings and assumptions of all."""
-    answers = list(each.values())
+    answers = list(by_name.values())
     first = min(answers, key=lambda answer: answer.until or "never")
     parts: dict[str, Any] = {part: tuple(dict.fromkeys(item for answer in answers for item in getattr(answer, part))) for part in _JOINED}
     understood = tuple({part.words: part for answer in answers for part in answer.understood}.values())
@@ -36,20 +36,20 @@ def of_alternatives(each: Mapping[str, Answer]) -> Answer:
         return whole
     whole = whole._replace(more_conditions=whole.conditions if found == {SUPPORTED} else (), notes=())
     if found.isdisjoint(_WORDS):
-        notes = tuple(" ".join((as_sentence(f"With {name}: {answer.headline}"), *answer.notes)) for name, answer in each.items())
-        return whole._replace(status=OPEN, headline=f"{MORE_INFORMATION} for {joined(list(each))}", notes=notes)
-    said = _by_status(each, "with")
+        notes = tuple(" ".join((as_sentence(f"With {name}: {answer.headline}"), *answer.notes)) for name, answer in by_name.items())
+        return whole._replace(status=OPEN, headline=f"{MORE_INFORMATION} for {joined(list(by_name))}", notes=notes)
+    said = _by_status(by_name, "with")
     if len(found) == 1 or found == REFUSED:
         return whole._replace(status=first.status if len(found) == 1 else LIMITED, headline=said[0].upper() + said[1:])
     return whole._replace(status=OPEN, headline=f"It depends: {said}", until=None, ends=None)
 
 
-def of_candidates(field: str, each: Mapping[str, Answer], unanswered: Answer) -> Answer:
+def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer) -> Answer:
     """Combine the answers for the usual values of an unstated field. A "supported" answer names the values it holds for."""
-    if any(answer.status in REFUSED for answer in each.values()):
-        whole = of_alternatives(each)
+    if any(answer.status in REFUSED for answer in by_name.values()):
+        whole = of_alternatives(by_name)
         return whole._replace(questions=unanswered.questions) if whole.status == OPEN else whole._replace(headline="")
-    good = {name: answer for name, answer in each.items() if answer.status == SUPPORTED}
+    good = {name: answer for name, answer in by_name.items() if answer.status == SUPPORTED}
     if not good:
         return unanswered
     whole = of_alternatives(good)
@@ -59,27 +59,30 @@ def of_candidates(field: str, each: Mapping[str, Answer], unanswered: Answer) ->
     return whole._replace(headline="", assumed=(*only, *whole.assumed), questions=unanswered.questions)
 
 
-def of_releases(field: str, each: Mapping[str, Answer], *, in_support: int) -> Answer:
+def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int) -> Answer:
     """Combine the answers for the compatible releases of a family, oldest first; `in_support` is how many were tried."""
-    newest, found = list(each)[-1], {answer.status for answer in each.values()}
+    newest, found = list(by_release)[-1], {answer.status for answer in by_release.values()}
     if found <= REFUSED:
         # Show the release whose first problem is shared by most releases.
-        faults = Counter(clause for answer in each.values() for clause in {finding.clause for finding in answer.findings})
-        release = max(reversed(list(each)), key=lambda release: faults[each[release].findings[0].clause])
-        return _for_the_family(each[release], field, release, alike=faults[each[release].findings[0].clause] == in_support > 1)
+        faults = Counter(clause for answer in by_release.values() for clause in {finding.clause for finding in answer.findings})
+        release = max(reversed(list(by_release)), key=lambda release: faults[by_release[release].findings[0].clause])
+        return _for_the_family(by_release[release], field, release, alike=faults[by_release[release].findings[0].clause] == in_support > 1)
     if found & REFUSED:
         on, what = ("on", "the operating system") if field == _SYSTEM else ("for", "the product's release")
-        questions = (Asked(question_of(field), (field,), ""), *(asked for asked in each[newest].questions if field not in asked.fields))
-        headline = f"It depends on {what}: {_by_status({name_of(field, release): answer for release, answer in each.items()}, on)}"
-        return Answer(OPEN, headline, each[newest].involved, questions=questions[:5], read_on=each[newest].read_on, about=SEVERAL)._replace(
-            understood=each[newest].understood, not_understood=each[newest].not_understood
+        questions = (
+            Asked(question_of(field), (field,), ""),
+            *(asked for asked in by_release[newest].questions if field not in asked.fields),
         )
-    good = [release for release, answer in each.items() if answer.status == SUPPORTED]
+        headline = f"It depends on {what}: {_by_status({name_of(field, release): answer for release, answer in by_release.items()}, on)}"
+        return Answer(
+            OPEN, headline, by_release[newest].involved, questions=questions[:5], read_on=by_release[newest].read_on, about=SEVERAL
+        )._replace(understood=by_release[newest].understood, not_understood=by_release[newest].not_understood)
+    good = [release for release, answer in by_release.items() if answer.status == SUPPORTED]
     if len(good) in (0, in_support):
-        answer = _for_the_family(each[newest], field, newest, alike=len(each) == in_support > 1 and len(found) == 1)
+        answer = _for_the_family(by_release[newest], field, newest, alike=len(by_release) == in_support > 1 and len(found) == 1)
         text = f"a release of {family_name(field, family_of(newest, field))} in support"
         return answer._replace(assumed=(Assumed(text, (field,), None, ask=False, why="No release was named."), *answer.assumed))
-    best = _for_the_family(each[good[-1]], field, good[-1], alike=False) if len(good) > 1 else each[good[-1]]
+    best = _for_the_family(by_release[good[-1]], field, good[-1], alike=False) if len(good) > 1 else by_release[good[-1]]
     only = _only(field, _in_short([name_of(field, release) for release in good]))
     return best._replace(headline="", assumed=(only, *best.assumed), about=SEVERAL)
 
@@ -89,9 +92,9 @@ def _only(field: str, names: str) -> Assumed:
     return condition(text, why="The question does not say so.", fields=(field,))
 
 
-def _by_status(each: Mapping[str, Answer], preposition: str) -> str:
+def _by_status(by_name: Mapping[str, Answer], preposition: str) -> str:
     names: dict[str, list[str]] = {}
-    for name, answer in each.items():
+    for name, answer in by_name.items():
         names.setdefault(_WORDS.get(answer.status, "undecided"), []).append(name)
     return "; ".join(f"{words} {preposition} {joined(own)}" for words, own in names.items())
 

@@ -71,8 +71,8 @@ def longest_support(judgement: Judgement, field: str) -> str:
     offers = FIELDS[field].values if field.endswith(_BOUGHT) else ()
     bought = {offer: with_answers(judgement.deployment, {field: offer}) for offer in offers}
     packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]
-    each = {offer: life_cycle(judgement._replace(deployment=known, verdicts=judge(known, packs))) for offer, known in bought.items()}
-    ends = [(found.until, f"With {name_of(field, offer)}, {found.headline}.") for offer, found in each.items() if found and found.until]
+    by_offer = {offer: life_cycle(judgement._replace(deployment=known, verdicts=judge(known, packs))) for offer, known in bought.items()}
+    ends = [(found.until, f"With {name_of(field, offer)}, {found.headline}.") for offer, found in by_offer.items() if found and found.until]
     return max(ends)[1] if ends else ""
 
 

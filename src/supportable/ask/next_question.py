@@ -25,7 +25,7 @@ from supportable.policy.choices import Choice, asked_first
 from supportable.policy.clauses import fields_in
 from supportable.verdict.judge import Judgement
 
-_IDENTITY = tuple(one.field for one in IDENTITY)
+_IDENTITY = tuple(identity.field for identity in IDENTITY)
 
 DONT_KNOW = ("", "?", "don't know", "dont know", "do not know", "unknown", "nobody knows", "weiß nicht")
 
@@ -48,7 +48,7 @@ class NextQuestion(NamedTuple):
 
     def plain(self) -> dict[str, Any]:
         """Return the question as plain values, for JSON."""
-        choices = [{"text": one.text, "facts": dict(one.facts)} for one in self.choices]
+        choices = [{"text": choice.text, "facts": dict(choice.facts)} for choice in self.choices]
         return {"text": self.text, "field": self.field, "how": self.how, "why": self.why, "kind": self.kind, "choices": choices}
 
     def read(self, said: Value | None) -> dict[str, Value | None]:
@@ -60,7 +60,7 @@ class NextQuestion(NamedTuple):
         text = ("yes" if said else "no") if isinstance(said, bool) else "" if said is None else str(said).strip()
         if text.casefold() in DONT_KNOW:
             return nothing
-        chosen = next((one for one in self.choices if one.text.casefold() == text.casefold()), None)
+        chosen = next((choice for choice in self.choices if choice.text.casefold() == text.casefold()), None)
         if chosen is not None:
             return {**nothing, **chosen.facts}
         beside = {name: value for name, value in self.known.items() if not isinstance(value, _Absent)}
@@ -74,7 +74,7 @@ class NextQuestion(NamedTuple):
         return {**nothing, **{name: "none" if value is ABSENT else value for name, value in made.fields.items()}}
 
     def _hint(self) -> str:
-        usual = ", ".join(one.text for one in self.choices[:6])
+        usual = ", ".join(choice.text for choice in self.choices[:6])
         wanted = {"integer": "enter a whole number", "version": "enter a version, such as 8.0", "date": "enter a date, such as 2026-01-31"}
         return f"answer one of: {usual}" if usual else wanted.get(self.kind, "try different wording")
 
@@ -103,40 +103,44 @@ def _text(asked: Asked, field: str) -> str:
 def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[Asked, str]]:
     for asked in (*_leading(answer, known), *answer.questions):
         # Split a question about several facts, keeping only the fields that can be asked on their own.
-        fields = [one for one in asked.fields if has_options(one) or written_question(one)] if len(asked.fields) > 1 else asked.fields
-        left = [one for one in fields if one not in answers and one not in known]
+        fields = (
+            [field for field in asked.fields if has_options(field) or written_question(field)] if len(asked.fields) > 1 else asked.fields
+        )
+        left = [field for field in fields if field not in answers and field not in known]
         if left:
             # Leave out the fields already known, so that "don't know" does not erase them.
-            open_fields = tuple(one for one in asked.fields if one not in answers and one not in known)
+            open_fields = tuple(field for field in asked.fields if field not in answers and field not in known)
             yield asked._replace(fields=open_fields), left[0]
 
 
 def _leading(answer: Answer, known: Mapping[str, Value | _Absent]) -> Iterator[Asked]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
-    if answer.only_rule is None and any(one.fields[0] in _IDENTITY for one in answer.questions):
+    if answer.only_rule is None and any(question.fields[0] in _IDENTITY for question in answer.questions):
         yield from (Asked(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
 
 
 def rule_waiting_for(judgement: Judgement, field: str) -> str:
     """Return the vendor and text of the most severe rule that needs a fact."""
     waiting = [
-        one
+        finding
         for verdict in judgement.verdicts
         if judgement.answer is None or verdict.issuer in judgement.answer.involved
-        for one in verdict.open
-        if any(read.field == field for read in one.missing)
+        for finding in verdict.open
+        if any(read.field == field for read in finding.missing)
     ]
     # A rule that asks for the fact says more than one that only applies by it.
-    waiting = [one for one in waiting if field in fields_required(one.clause, one.pack)] or waiting
+    waiting = [finding for finding in waiting if field in fields_required(finding.clause, finding.pack)] or waiting
     # A rule that would apply only through unstated facts is about another system.
     waiting = [
-        one
-        for one in waiting
-        if ({read.field for read in one.missing} & set(fields_in(one.clause.applies, one.pack.matrices))) <= {field, "nodes"}
+        finding
+        for finding in waiting
+        if ({read.field for read in finding.missing} & set(fields_in(finding.clause.applies, finding.pack.matrices))) <= {field, "nodes"}
     ]
     # What a product asks of the system is the point of a question about the two.
-    waiting = [one for one in waiting if {"workload.release", "nodes.os.release"} <= set(fields_required(one.clause, one.pack))] or waiting
-    worst = min(waiting, key=lambda one: one.pack.tier(one.clause.caps or "").level, default=None)
+    waiting = [
+        finding for finding in waiting if {"workload.release", "nodes.os.release"} <= set(fields_required(finding.clause, finding.pack))
+    ] or waiting
+    worst = min(waiting, key=lambda finding: finding.pack.tier(finding.clause.caps or "").level, default=None)
     return f"{issuer_name(worst.pack.issuer)}: {worst.clause.says}" if worst is not None else ""
 
 

@@ -49,7 +49,7 @@ def judge_rule(
     deployment = stated if _counts_nodes(clause, pack) else _with_all_nodes(stated)
     judged = Ground(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
     read = fields_read(clause, pack.pack.matrices)
-    answer = _answer(next((one for one in judged if one.clause is clause), None), deployment, judged, as_of=question.as_of)
+    answer = _answer(next((outcome for outcome in judged if outcome.clause is clause), None), deployment, judged, as_of=question.as_of)
     answer = answer._replace(
         involved=(pack.pack.issuer,),
         understood=tuple(part for part in reply.understood if any(field in read and field not in given for field in part.fields)),
@@ -71,9 +71,13 @@ def with_asked_rule(judgement: Judgement) -> Judgement:
     passed = [fine for fine in answer.fine if fine.clause == rule.clause]
     if (stated and not passed) or (passed and answer.findings):
         ground = ground_of(judgement)
-        met = [one for one in ground.run(_with_all_nodes(ground.known)) if one.clause.id == rule.clause and one.clause.judged]
+        met = [
+            outcome for outcome in ground.run(_with_all_nodes(ground.known)) if outcome.clause.id == rule.clause and outcome.clause.judged
+        ]
         # A requirement on products and releases alone is met by most systems, and is not what a question is about.
-        asked = [one for one in met if one.code == TRUE and not stated.isdisjoint(fields_required(one.clause, one.pack))]
+        asked = [
+            outcome for outcome in met if outcome.code == TRUE and not stated.isdisjoint(fields_required(outcome.clause, outcome.pack))
+        ]
         passed = (passed or [Fine(rule.issuer, rule.clause, rule.text)]) if asked else [] if met else passed
     if not passed:
         return judgement

@@ -36,15 +36,15 @@ def may_decide(words: str, sentence: str) -> bool:
     [False, False, True, True, True]
     """
     own = words[0].lower() + words[1:] if sentence.startswith(words) else words
-    parts = [one for one in re.split("[ /]", own) if not is_plain(one)]
+    parts = [part for part in re.split("[ /]", own) if not is_plain(part)]
     if re.search(r"(?i)\bsame\b|\bonly\b", words) and _SHARING.search(sentence):
         return True
     if own.islower() and is_everyday(own):
         return _follows(_MEANS, words, sentence=sentence)
-    if any(not re.fullmatch("[a-z]{3,}", one) or is_turning(one) or one.startswith(tuple(word_list("subjects"))) for one in parts):
+    if any(not re.fullmatch("[a-z]{3,}", part) or is_turning(part) or part.startswith(tuple(word_list("subjects"))) for part in parts):
         return True
     # Lower-case names: `zfs`, `drbd`.
-    if any(not re.search("[aeiouy]", one) for one in parts):
+    if any(not re.search("[aeiouy]", part) for part in parts):
         return True
     return _follows(f"(?:{_MEANS}|{_HAVING})", words, sentence=sentence) and not _SMALL_WORDS.issuperset(parts)
 

@@ -61,6 +61,6 @@ def _stands_alone(after: str) -> bool:
 def _denies_no_part(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
     words = _WORD.findall(f"{before} {after}")
-    ordinary = all((is_plain(one) or is_everyday(one)) and not is_part(one) for one in words)
+    ordinary = all((is_plain(word) or is_everyday(word)) and not is_part(word) for word in words)
     told = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())
     return bool(ordinary and told and _PERSON.search(before))

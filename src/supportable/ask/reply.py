@@ -88,7 +88,7 @@ def _with_unsigned(judgement: Judgement, compiled: Sequence[Compiled]) -> Judgem
     if answer is None or answer.unsigned:
         return judgement
     shown = {rule.clause for rule in answer.passages}
-    packs = [one.pack for one in compiled if one.pack.unsigned and one.skipped is None]
+    packs = [compiled_pack.pack for compiled_pack in compiled if compiled_pack.pack.unsigned and compiled_pack.skipped is None]
     used = [pack.id for pack in packs if pack.issuer in answer.involved or any(clause.id in shown for clause in pack.clauses)]
     if not used:
         return judgement
@@ -134,12 +134,22 @@ def _chosen(
 
 def _allowing_topics(engine: Answer, compiled: Sequence[Compiled]) -> list[str]:
     """Return the clauses that allow a topic of the question. Search may miss them among the words that it could not read."""
-    parents = {clause.id: clause.part_of for one in compiled if is_about_topics(one.pack) for clause in one.pack.clauses}
+    parents = {
+        clause.id: clause.part_of
+        for compiled_pack in compiled
+        if is_about_topics(compiled_pack.pack)
+        for clause in compiled_pack.pack.clauses
+    }
     return [parent for fine in engine.fine if (parent := parents.get(fine.clause))]
 
 
 def _is_end_of_support(finding: Problem, compiled: Sequence[Compiled]) -> bool:
-    return any(clause.id == finding.clause for one in compiled if is_life_cycle(one.pack) for clause in one.pack.clauses)
+    return any(
+        clause.id == finding.clause
+        for compiled_pack in compiled
+        if is_life_cycle(compiled_pack.pack)
+        for clause in compiled_pack.pack.clauses
+    )
 
 
 def _deciding_first(engine: Answer, found: Found, *, index: Index, question: Question) -> tuple[Rule, ...]:

@@ -31,8 +31,8 @@ def without_slips(text: str) -> str:
 def _meant(word: str) -> str | None:
     if word in word_list("spelling") or word in word_list("not_mistakes") or is_plain(word):
         return None
-    near = {one for one in word_list("spelling").intersection(slips_of(word)) if one[0] == word[0]}
+    near = {candidate for candidate in word_list("spelling").intersection(slips_of(word)) if candidate[0] == word[0]}
     # Another ending makes another form of the word.
-    if any(word[-1] in "sdr" and word[:-1] in (one, one[:-1]) for one in near):
+    if any(word[-1] in "sdr" and word[:-1] in (candidate, candidate[:-1]) for candidate in near):
         return None
-    return min(near, key=lambda one: (len(one), one), default=None)
+    return min(near, key=lambda candidate: (len(candidate), candidate), default=None)

@@ -38,10 +38,10 @@ def start_file(
     deployment: Deployment, questions: Sequence[Asked], file: str, examples: Mapping[str, Value] | None = None, *, partial: bool = False
 ) -> str:
     """Return the file; `examples` are sample values for the questions. With `partial`, an incomplete node list is marked as such."""
-    unwritten = [one.words for one in deployment.words if not one.fields and not one.text and one.source.file == ASKED]
+    unwritten = [words.words for words in deployment.words if not words.fields and not words.text and words.source.file == ASKED]
     implied = [words for words in deployment.words if words.implied]
     deployment = _without_what_follows(deployment)
-    asked = {field: one.text for one in reversed(questions) for field in one.fields if field in FIELDS}
+    asked = {field: question.text for question in reversed(questions) for field in question.fields if field in FIELDS}
     nodes = deployment.listing("nodes").items or (Item("node 1", {}, {}), Item("node 2", {}, {}))
     fewest = fewest_nodes(deployment.values)
     if fewest > 2 and not partial and not deployment.listing("nodes").complete:
@@ -50,7 +50,7 @@ def start_file(
     around = {**deployment.values, **nodes[0].values}
     shown = {field: value for field in asked for value in _likely(field, around)} | dict(examples or {})
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {_text(deployment.name)}"]
-    lines += [f"# `{printable(one)}` was not recognised: a check of this file ignores it." for one in unwritten]
+    lines += [f"# `{printable(words)}` was not recognised: a check of this file ignores it." for words in unwritten]
     lines += [f"# Implied, not stated ({words.words}): {words.text}." for words in implied]
     for group in dict.fromkeys(field.partition(".")[0] for field, of in FIELDS.items() if of.listing is None):
         below = list(_lines(_tree(group, deployment.values, asked, shown), 2))
@@ -89,14 +89,14 @@ ALWAYS_WRITTEN = ("workload.product", "cluster.service")
 
 def _without_what_follows(deployment: Deployment) -> Deployment:
     """Remove the facts that are derived again when the file is read, except those in `ALWAYS_WRITTEN`."""
-    facts, nodes = dict(deployment.facts), [dict(one.facts) for one in deployment.listing("nodes").items]
-    for field in dict.fromkeys(one.field for one in rules() if not one.usual and one.field not in ALWAYS_WRITTEN):
+    facts, nodes = dict(deployment.facts), [dict(node.facts) for node in deployment.listing("nodes").items]
+    for field in dict.fromkeys(rule.field for rule in rules() if not rule.usual and rule.field not in ALWAYS_WRITTEN):
         for own in nodes if FIELDS[field].listing is not None else [facts]:
             if field in own:
                 fact = own.pop(field)
-                whole, every = dict(facts), [dict(one) for one in nodes]
+                whole, every = dict(facts), [dict(node) for node in nodes]
                 conclude(whole, every)
-                again = whole.get(field) if own is facts else every[next(at for at, one in enumerate(nodes) if one is own)].get(field)
+                again = whole.get(field) if own is facts else every[next(at for at, node in enumerate(nodes) if node is own)].get(field)
                 if again is None or values_of({field: again}) != values_of({field: fact}):
                     own[field] = fact
     components = [found for item in deployment.listing(THIRD_PARTY).items if (found := listed(item.facts)) and not found.kind.single]
@@ -104,7 +104,7 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
         for own in (own for own in (facts, *nodes) if values_of(own).get(field) == value):
             del own[field]
     listing = deployment.listing("nodes")
-    items = tuple(Item(one.name, own, values_of(own)) for one, own in zip(listing.items, nodes, strict=True))
+    items = tuple(Item(node.name, own, values_of(own)) for node, own in zip(listing.items, nodes, strict=True))
     return deployment_of(deployment.name, facts, {**deployment.listings, "nodes": listing._replace(items=items)})
 
 
@@ -112,8 +112,8 @@ def asked_in_a_file(judgement: Judgement) -> list[Asked]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "questions come from an answer"
     deployment = judgement.deployment
-    known = {*deployment.values, *(field for one in deployment.listing("nodes").items for field in one.values)}
-    first = [Asked(one.question, (one.field,), "") for one in IDENTITY if one.field not in known]
+    known = {*deployment.values, *(field for node in deployment.listing("nodes").items for field in node.values)}
+    first = [Asked(identity.question, (identity.field,), "") for identity in IDENTITY if identity.field not in known]
     return [*first, *fields_left(judgement.answer, judgement)]
 
 
@@ -125,7 +125,7 @@ Tree = dict[str, "Leaf | Tree"]
 def _tree(group: str, values: Mapping[str, Value | _Absent], asked: Mapping[str, str], examples: Mapping[str, Value]) -> Tree:
     """Return what is known of a group and what is asked, by key."""
     top: Tree = {}
-    for field in (one for one in FIELDS if one.startswith(f"{group}.") and (one in values or one in asked)):
+    for field in (field for field in FIELDS if field.startswith(f"{group}.") and (field in values or field in asked)):
         leaf = (_value(field, values[field]), "") if field in values else (_example(field, examples), asked[field])
         *path, last = field.removeprefix(f"{group}.").split(".")
         tree = top
@@ -143,7 +143,7 @@ def _tree(group: str, values: Mapping[str, Value | _Absent], asked: Mapping[str,
 
 def _in_one_line(group: str, system: Tree, values: Mapping[str, Value | _Absent]) -> Leaf | Tree:
     """Return `RHEL 9.4` or `SLES 15 SP7` for a release and its update, where that is read as the same."""
-    stated = {field: values[field] for field in (f"{group}.os.{one}" for one in system) if field in values}
+    stated = {field: values[field] for field in (f"{group}.os.{key}" for key in system) if field in values}
     for sign, update in ((".", "minor_release"), (" SP", "service_pack")):
         if set(system) == {"release", update} and len(stated) == len(system):
             text = f"{name_of(f'{group}.os.release', stated[f'{group}.os.release'])}{sign}{stated[f'{group}.os.{update}']}"
@@ -153,20 +153,20 @@ def _in_one_line(group: str, system: Tree, values: Mapping[str, Value | _Absent]
 
 
 def _lines(tree: Tree, indent: int) -> Iterator[str]:
-    for key, one in tree.items():
-        if isinstance(one, dict):
-            below = list(_lines(one, indent + 2))
+    for key, child in tree.items():
+        if isinstance(child, dict):
+            below = list(_lines(child, indent + 2))
             yield f"{' ' * indent}{'' if any(not line.lstrip().startswith('#') for line in below) else '# '}{key}:"
             yield from below
             continue
-        value, question = one
+        value, question = child
         line = f"{' ' * indent}{'# ' if question else ''}{key}: {value}"
         yield f"{line}{' ' * max(2, WIDTH - len(line))}# {question}" if question else line
 
 
 def _likely(field: str, known: Mapping[str, Value | _Absent]) -> Sequence[Value]:
     """Return the first choice for a field other than `none`."""
-    return [value for one in choices_for(field, known) for value in [one.facts.get(field)] if value not in (None, "none")][:1]
+    return [value for choice in choices_for(field, known) for value in [choice.facts.get(field)] if value not in (None, "none")][:1]
 
 
 def _example(field: str, examples: Mapping[str, Value]) -> str:

@@ -91,31 +91,33 @@ class Engine:
         if field is None:
             return self._at_any_size(deployment, answer) if "nodes" in waiting else answer
         others = {other: groups for other, groups in candidates.items() if other != field}
-        each = {
+        by_name = {
             _name(field, values): self._over_releases(deployment, field, values, others)
             if len(values) > 1
             else self.meant(with_fact(deployment, field, values[0], source=TRIED), others)
             for values in candidates[field]
         }
-        is_family = len(each) == 1 and len(candidates[field][0]) > 1
-        return next(iter(each.values())) if is_family else self.headed(of_candidates(field, each, answer))
+        is_family = len(by_name) == 1 and len(candidates[field][0]) > 1
+        return next(iter(by_name.values())) if is_family else self.headed(of_candidates(field, by_name, answer))
 
     def _over_releases(self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates) -> Answer:
         """Return one answer for the releases in support, or for those of the product's own time."""
         tried = self._each_release(deployment, field, releases, candidates)
-        each: dict[str, Answer] = {}
+        by_release: dict[str, Answer] = {}
         for release, answer in tried:
             if any(field in self.life_cycles.get(finding.clause, ()) for finding in answer.findings):
-                each = each or {release: answer}
+                by_release = by_release or {release: answer}
                 break
-            each = {release: answer, **each}
+            by_release = {release: answer, **by_release}
             # Keep going for an old product: no document covers it on later systems.
-            if len(each) >= RELEASES_MAX and any(other.status != NOT_COVERED for other in each.values()):
+            if len(by_release) >= RELEASES_MAX and any(other.status != NOT_COVERED for other in by_release.values()):
                 break
         # Ignore systems that the product does not run on, if any other remains.
-        fitting = {release: answer for release, answer in each.items() if self.pairings.isdisjoint(own.clause for own in answer.findings)}
-        whole = of_releases(field, (fitting if field == SYSTEM else each) or each, in_support=len(each))
-        if len(each) > 1:
+        fitting = {
+            release: answer for release, answer in by_release.items() if self.pairings.isdisjoint(own.clause for own in answer.findings)
+        }
+        whole = of_releases(field, (fitting if field == SYSTEM else by_release) or by_release, in_support=len(by_release))
+        if len(by_release) > 1:
             dated = [fine for fine in whole.fine if field in self.life_cycles.get(fine.clause, ())]
             whole = whole._replace(fine=tuple(fine for fine in whole.fine if fine not in dated), until=None, ends=None)
         return self.headed(whole)
@@ -139,17 +141,17 @@ class Engine:
         nodes = deployment.listing("nodes")
         if deployment.values.get("cluster.service", ABSENT) is ABSENT or not nodes.items or nodes.complete:
             return unanswered
-        each: list[Answer] = []
+        by_size: list[Answer] = []
         for size in SIZES:
             items = tuple(nodes.items[place % len(nodes.items)]._replace(name=f"node {place + 1}") for place in range(size))
             listings = {**deployment.listings, "nodes": nodes._replace(items=items, complete=True, reason="")}
-            each.append(self.answer(deployment_of(deployment.name, deployment.facts, listings)._replace(words=deployment.words)))
-            if each[-1].status not in REFUSED:
+            by_size.append(self.answer(deployment_of(deployment.name, deployment.facts, listings)._replace(words=deployment.words)))
+            if by_size[-1].status not in REFUSED:
                 return unanswered
-        shared = set.intersection(*({finding.clause for finding in answer.findings if finding.unless is None} for answer in each))
-        if each[0].findings[0].clause not in shared:
+        shared = set.intersection(*({finding.clause for finding in answer.findings if finding.unless is None} for answer in by_size))
+        if by_size[0].findings[0].clause not in shared:
             return unanswered
-        return each[0]._replace(findings=tuple(finding for finding in each[0].findings if finding.clause in shared), about=SEVERAL)
+        return by_size[0]._replace(findings=tuple(finding for finding in by_size[0].findings if finding.clause in shared), about=SEVERAL)
 
 
 def without_special_application(deployment: Deployment) -> Deployment:

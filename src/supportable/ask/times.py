@@ -16,7 +16,7 @@ from supportable.facts.tuples import NamedTuple
 from supportable.language.tokens import NUMBERS
 
 MONTHS = ("January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December")
-_MONTH = "|".join((*MONTHS, "Sept", *(one[:3] for one in MONTHS)))
+_MONTH = "|".join((*MONTHS, "Sept", *(month[:3] for month in MONTHS)))
 DAY = lazy_pattern(rf"(?i)\b(in|after|since|until|through|as of) (?:(?:{_MONTH}) )?((?:19|20)\d\d)\b")
 """Matches any time given by its year, whatever it refers to."""
 
@@ -57,7 +57,7 @@ def time_asked(text: str, today: str) -> Time | None:
     ['2028-12-31', '2027-02-01', '2028-12-18', '2026-12-18']
     """
     sentences = sentences_of(text)
-    for sentence in [one for one in sentences if asks(one)] or sentences[-1:]:
+    for sentence in [sentence for sentence in sentences if asks(sentence)] or sentences[-1:]:
         for found in (*_NAMED.finditer(sentence), *_AHEAD.finditer(sentence)):
             before = sentence[: found.start()]
             # An invalid date stays unrecognised.
@@ -65,7 +65,7 @@ def time_asked(text: str, today: str) -> Time | None:
                 day = (_ahead if "unit" in found.re.groupindex else _named)(found, date.fromisoformat(today), before=before)
                 if day is not None and (_THEN.match(before) or not _DATING.search(before)):
                     return Time(found[0], day.isoformat())
-    told = any(asks(one) and _THEN.search(one) for one in sentences) or not _OF_NOW.search(text)
+    told = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
     return _time_told(sentences, today) if told else None
 
 
@@ -73,12 +73,12 @@ def _time_told(sentences: Sequence[str], today: str) -> Time | None:
     """Return the one day or month of the past that is named, where the question is whether it was supported."""
     told = [
         found
-        for one in sentences
-        for found in _TOLD.finditer(one)
-        if found["iso"] or (found["month"] and found["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", one[: found.end() + 1])
+        for sentence in sentences
+        for found in _TOLD.finditer(sentence)
+        if found["iso"] or (found["month"] and found["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", sentence[: found.end() + 1])
     ]
     if len(sentences) == 1 and not _THEN.match(sentences[0]):
-        told = [one for one in told if not _DATING.search(one.string, 0, one.start())]
+        told = [match for match in told if not _DATING.search(match.string, 0, match.start())]
     with suppress(ValueError):
         if len(told) == 1 and (day := _period(told[0], date.fromisoformat(today))[1].isoformat()) <= today:
             return Time(told[0][0], day)
@@ -111,7 +111,7 @@ def _period(found: re.Match[str], today: date) -> tuple[date, date]:
     if found["quarter"]:
         year, month = int(found["of"]), 3 * int(found["quarter"])
         return date(year, month - 2, 1), _last(year, month)
-    month = [one[:3].casefold() for one in MONTHS].index(found["month"][:3].casefold()) + 1
+    month = [month[:3].casefold() for month in MONTHS].index(found["month"][:3].casefold()) + 1
     year = int(found["year"]) if (found["year"] or "").isdecimal() else today.year + bool(found["year"] or month < today.month)
     day = found["day"] or found["later"]
     return (date(year, month, int(day)),) * 2 if day else (date(year, month, 1), _last(year, month))

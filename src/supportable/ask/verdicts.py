@@ -67,8 +67,8 @@ def _addressed(text: str, involved: Sequence[str]) -> str | None:
 
 
 def _of_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Answer:
-    each = {system.label: _of_system(system, parsed, engine) for system in systems}
-    return engine.headed(of_alternatives(each)) if len(each) > 1 else each[systems[0].label]
+    by_label = {system.label: _of_system(system, parsed, engine) for system in systems}
+    return engine.headed(of_alternatives(by_label)) if len(by_label) > 1 else by_label[systems[0].label]
 
 
 def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:

@@ -32,7 +32,7 @@ def which(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
     """Return the releases that are compatible with the one named."""
     product = deployment.values.get("workload.product")
     nodes = deployment.listing("nodes").items
-    system = next((one.values["nodes.os.release"] for one in nodes if "nodes.os.release" in one.values), None)
+    system = next((node.values["nodes.os.release"] for node in nodes if "nodes.os.release" in node.values), None)
     release = deployment.values.get("workload.release")
     if product not in FIELDS["workload.release"].family_names or (release is None) == (system is None):
         return None
@@ -47,11 +47,14 @@ def which(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
     for value in (value for family in families for value in family):
         made = _with(deployment, {asked: value, "workload.product": str(product), **({"nodes.os.release": str(system)} if system else {})})
         answered = _answered(made, packs)
-        if answered is None and (each := _by_edition(made, packs)):
-            answered, editions[value] = next(iter(each.values())), joined([name_of(_EDITION, edition) for edition in each], "or")
+        if answered is None and (by_edition := _by_edition(made, packs)):
+            answered, editions[value] = (
+                next(iter(by_edition.values())),
+                joined([name_of(_EDITION, edition) for edition in by_edition], "or"),
+            )
         if answered is not None and (answered.code == TRUE or not _is_unreleased(asked, made, packs)):
             found[value] = answered
-    over = {value for value, one in found.items() if one.code == TRUE and _has_ended(asked, _with(deployment, {asked: value}), packs)}
+    over = {value for value, judged in found.items() if judged.code == TRUE and _has_ended(asked, _with(deployment, {asked: value}), packs)}
     beside = name_of("nodes.os.release", system) if system else name_of("workload.release", release or "")
     return _answer(asked, beside, found, over=over, editions=editions)._replace(about=POINT)
 
@@ -68,12 +71,14 @@ def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
 def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> Judged | None:
     """Return the clause that decides, with defaults, whether the pair is compatible; an exclusion takes precedence."""
     ground = _ground(deployment, packs)
-    ruled_out = [one for one in ground.run(deployment) if one.code == FALSE and can_answer(product_on_system(), one.clause, one.pack)]
+    ruled_out = [
+        judged for judged in ground.run(deployment) if judged.code == FALSE and can_answer(product_on_system(), judged.clause, judged.pack)
+    ]
     if ruled_out:
         return ruled_out[0]
     # If only an unstated update is undecided, the table still lists the pair.
-    listed = [one for one in settle(ground).judged if one.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
-    return next((one._replace(code=TRUE) for one in listed if can_answer(product_on_system(), one.clause, one.pack)), None)
+    listed = [judged for judged in settle(ground).judged if judged.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
+    return next((judged._replace(code=TRUE) for judged in listed if can_answer(product_on_system(), judged.clause, judged.pack)), None)
 
 
 def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, Judged]:
@@ -82,8 +87,8 @@ def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, 
     waiting = (missing for judged, missing in settle(ground).open(ground) if can_answer(product_on_system(), judged.clause, judged.pack))
     if all(read.field != _EDITION for missing in waiting for read in missing):
         return {}
-    each = {edition: _answered(with_fact(deployment, _EDITION, edition, source=_ASKED), packs) for edition in FIELDS[_EDITION].values}
-    return {edition: judged for edition, judged in each.items() if judged and judged.code == TRUE}
+    by_edition = {edition: _answered(with_fact(deployment, _EDITION, edition, source=_ASKED), packs) for edition in FIELDS[_EDITION].values}
+    return {edition: judged for edition, judged in by_edition.items() if judged and judged.code == TRUE}
 
 
 def _is_unreleased(field: str, deployment: Deployment, packs: Sequence[Compiled]) -> bool:
@@ -98,14 +103,15 @@ def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) ->
     """Whether the release in this field is past its life cycle."""
     ground = _ground(deployment, (compiled for compiled in packs if is_life_cycle(compiled.pack)))
     return any(
-        one.code == FALSE and ground.counts(one) and field in fields_required(one.clause, one.pack) for one in ground.run(deployment)
+        judged.code == FALSE and ground.counts(judged) and field in fields_required(judged.clause, judged.pack)
+        for judged in ground.run(deployment)
     )
 
 
 def _answer(asked: str, beside: str, found: Mapping[str, Judged], *, over: set[str], editions: Mapping[str, str]) -> Answer:
-    listed = {value: one for value, one in found.items() if one.code == TRUE}
+    listed = {value: judged for value, judged in found.items() if judged.code == TRUE}
     families = {family_of(value, asked) for value in listed}
-    ruled_out = [name_of(asked, value) for value, one in found.items() if one.code == FALSE and family_of(value, asked) in families]
+    ruled_out = [name_of(asked, value) for value, judged in found.items() if judged.code == FALSE and family_of(value, asked) in families]
     if not listed:
         return Answer(
             NOT_COVERED, f"No known document lists a release for {beside}", not_covered=(f"Which releases are supported with {beside}?",)
@@ -113,11 +119,15 @@ def _answer(asked: str, beside: str, found: Mapping[str, Judged], *, over: set[s
     notes = {value: "; ".join(filter(None, (editions.get(value), "its support has ended" * (value in over)))) for value in listed}
     names = joined([name_of(asked, value) + (f" ({note})" if note else "") for value, note in notes.items()])
     fine = [
-        Fine(one.pack.issuer, one.clause.id, f"{name_of(asked, value)}: listed in {one.pack.document(one.clause.citation.document).title}.")
-        for value, one in listed.items()
+        Fine(
+            judged.pack.issuer,
+            judged.clause.id,
+            f"{name_of(asked, value)}: listed in {judged.pack.document(judged.clause.citation.document).title}.",
+        )
+        for value, judged in listed.items()
     ]
     if ruled_out:
-        first = next(one for one in found.values() if one.code == FALSE)
+        first = next(judged for judged in found.values() if judged.code == FALSE)
         fine.append(Fine(first.pack.issuer, first.clause.id, f"Not supported there: {joined(ruled_out)}."))
-    issuers = tuple(dict.fromkeys(one.pack.issuer for one in found.values()))
+    issuers = tuple(dict.fromkeys(judged.pack.issuer for judged in found.values()))
     return Answer(SUPPORTED, f"{beside}: {names}", issuers, fine=tuple(fine))

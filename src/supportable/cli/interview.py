@@ -59,7 +59,7 @@ class Dialogue:
         return advice
 
     def _answers(self) -> dict[str, Value | None]:
-        return {field: value for one in self.given for field, value in one.items()}
+        return {field: value for entry in self.given for field, value in entry.items()}
 
     def _ask(self, question: NextQuestion, width: int) -> bool:
         """Repeat a question until it is answered; return `False` if the user stops."""
@@ -122,9 +122,9 @@ class Interview(Dialogue):
         if self.before is None:
             save_text(self.file, advice.deployment_file(self.file.name))
             return
-        names = [one.name for one in advice.judgement.deployment.listing("nodes").items]
-        written = {one.name for one in self.known.deployment.listing("nodes").items}
-        changes = [Change("nodes", one, ADDED) for one in names if one not in written]
+        names = [node.name for node in advice.judgement.deployment.listing("nodes").items]
+        written = {node.name for node in self.known.deployment.listing("nodes").items}
+        changes = [Change("nodes", name, ADDED) for name in names if name not in written]
         changes += [
             Change(field, item, ABSENT if value == "none" else value)
             for field, value in self._answers().items()
@@ -139,9 +139,9 @@ class Interview(Dialogue):
             self.say(f"{error.message}; your answers are saved in {self.file}\n")
             self._keep(advice)
             return
-        for one in self.asked:
+        for question in self.asked:
             # Remove the commented-out question, which is now answered.
-            made = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(one.text)}\n", "", made)
+            made = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", made)
         save_text(self.file, made, self.file.stat())
 
 
@@ -153,13 +153,13 @@ def listed(question: NextQuestion, width: int) -> list[str]:
     >>> listed(NextQuestion("Is it on?", "a", ("a",), "", "boolean", yes_or_no), 40)
     ['   1  yes   2  no']
     """
-    shown = [f"{number:>3}  {one.text}" for number, one in enumerate(question.choices[:SHOWN_MAX], 1)]
+    shown = [f"{number:>3}  {choice.text}" for number, choice in enumerate(question.choices[:SHOWN_MAX], 1)]
     if not shown:
         return []
     room = max(map(len, shown)) + 1
     columns = max(1, (width - 1) // room)
     rows = -(-len(shown) // columns)
-    lines = [" " + "".join(f"{one:<{room}}" for one in shown[row::rows]).rstrip() for row in range(rows)]
+    lines = [" " + "".join(f"{choice:<{room}}" for choice in shown[row::rows]).rstrip() for row in range(rows)]
     return lines + (["      or type another name"] if len(question.choices) > SHOWN_MAX else [])
 
 
@@ -171,7 +171,7 @@ def _chosen(question: NextQuestion, said: str) -> str:
 
 def _understood(question: NextQuestion, said: str, answer: Mapping[str, Value | None]) -> str:
     """Return how an answer was interpreted, unless that is obvious."""
-    texts = [one.text for one in question.choices]
+    texts = [choice.text for choice in question.choices]
     if _chosen(question, said) in texts:
         return _chosen(question, said) if said not in texts else ""
     return told({field: ABSENT if value == "none" else value for field, value in answer.items() if value is not None})
@@ -179,7 +179,7 @@ def _understood(question: NextQuestion, said: str, answer: Mapping[str, Value | 
 
 def free_name(file: Path) -> Path:
     """Return a numbered variant of a file name that does not exist yet."""
-    return next(one for number in count(2) for one in [file.with_stem(f"{file.stem}-{number}")] if not one.exists())
+    return next(candidate for number in count(2) for candidate in [file.with_stem(f"{file.stem}-{number}")] if not candidate.exists())
 
 
 def name_of_file(file: Path) -> str:

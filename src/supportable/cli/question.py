@@ -82,7 +82,7 @@ def packs_today() -> list[Pack]:
     from supportable.policy.load import compiled_packs
 
     packs = packs_of(argparse.Namespace(pack=[]))
-    return [one.pack for one in compiled_packs(Question(packs=packs, as_of=today(), known=today(), cache=cache_folder(os.environ)))]
+    return [pack.pack for pack in compiled_packs(Question(packs=packs, as_of=today(), known=today(), cache=cache_folder(os.environ)))]
 
 
 def _known(text: str, words: Sequence[str]) -> str:
@@ -91,4 +91,4 @@ def _known(text: str, words: Sequence[str]) -> str:
     try:
         return day(text)
     except UsageError as error:
-        raise UsageError(error.message, None, ", or ".join([str(error.hint), *(f"`{one}`" for one in words)])) from None
+        raise UsageError(error.message, None, ", or ".join([str(error.hint), *(f"`{word}`" for word in words)])) from None

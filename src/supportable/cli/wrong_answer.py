@@ -26,21 +26,21 @@ This is the answer of `supportable check` for the facts below. Names were replac
 
 def wrong_answer(judgement: Judgement) -> str:
     """Return the file."""
-    packs = [one for verdict in judgement.verdicts for one in verdict.packs]
-    rules = [(clause, one.pack.matrices) for one in packs for clause in one.pack.clauses]
+    packs = [pack for verdict in judgement.verdicts for pack in verdict.packs]
+    rules = [(clause, pack.pack.matrices) for pack in packs for clause in pack.pack.clauses]
     redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
     deployment = redact_deployment(judgement.deployment, redaction, fields_kept(rules, ()) | topics_of(judgement.deployment)).deployment
     again = judgement._replace(deployment=deployment, verdicts=judge(deployment, packs), waivers=())
     answer = answer_of(again)
-    spoke = [f"{one.pack.id} {one.pack.revision}" for one in packs if one.pack.issuer in answer.involved and one.skipped is None]
+    spoke = [f"{pack.pack.id} {pack.pack.revision}" for pack in packs if pack.pack.issuer in answer.involved and pack.skipped is None]
     spoke = list(dict.fromkeys(spoke))
     lines = [
         *HEAD.split("\n"),
         f"supportable {version('supportable')}, for {judgement.as_of} based on documents published up to {judgement.known}",
         f"{answer.status}: {answer.headline}",
         *answer.details,
-        *(f"- {one.clause}: {one.text}" for one in answer.findings),
-        *(f"- not covered: {one}" for one in answer.not_covered),
+        *(f"- {finding.clause}: {finding.text}" for finding in answer.findings),
+        *(f"- not covered: {text}" for text in answer.not_covered),
         f"Policies: {', '.join(spoke) or 'none'}",
     ]
     disputed = [

@@ -121,6 +121,6 @@ def _keys(part: Part) -> frozenset[str] | None:
     if kind in (WORD, EXACT):
         return frozenset({content if kind == WORD else stem_of(content)})
     if kind == CHOICE:
-        each = [keys_of(option) for option in content]
-        return None if None in each else frozenset(key for keys in each for key in keys or ())
+        per_option = [keys_of(option) for option in content]
+        return None if None in per_option else frozenset(key for keys in per_option for key in keys or ())
     return keys_of(content) if kind == BESIDE else None

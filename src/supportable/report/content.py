@@ -214,7 +214,7 @@ def outline(judgement: Judgement, every_clause: bool = True) -> Report:
     Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `because` unless no vendor applies. A
     deployment without facts has no vendor sections.
     """
-    involved = [one for one in judgement.verdicts if judgement.answer is None or one.issuer in judgement.answer.involved]
+    involved = [verdict for verdict in judgement.verdicts if judgement.answer is None or verdict.issuer in judgement.answer.involved]
     every_because = every_clause or not any(verdict.applies for verdict in involved)
     return Report(
         deployment=printable(judgement.deployment.name),
@@ -224,14 +224,14 @@ def outline(judgement: Judgement, every_clause: bool = True) -> Report:
         if judgement.empty
         else tuple(_opinion(verdict, every_clause, every_because, judgement.answer is None) for verdict in involved),
         not_judged=() if judgement.empty else tuple((printable(what), printable(_long_dates(why))) for what, why in not_judged(judgement)),
-        unread=tuple((printable(one.file), printable(one.reason)) for one in judgement.unread),
+        unread=tuple((printable(unread.file), printable(unread.reason)) for unread in judgement.unread),
         read=tuple((printable(file), printable(reader)) for file, reader in judgement.read),
-        waivers=tuple(_waived(one, judgement) for one in judgement.waivers),
-        attested=tuple(_attested(one) for one in ages(judgement.deployment.facts, judgement.as_of)),
+        waivers=tuple(_waived(waiver, judgement) for waiver in judgement.waivers),
+        attested=tuple(_attested(age) for age in ages(judgement.deployment.facts, judgement.as_of)),
         silent=judgement.silent,
         empty=judgement.empty,
         answer=judgement.answer,
-        others=tuple(printable(issuer_name(one.issuer)) for one in judgement.verdicts if one not in involved),
+        others=tuple(printable(issuer_name(verdict.issuer)) for verdict in judgement.verdicts if verdict not in involved),
         day=days_in_words(judgement.as_of, judgement.known),
     )
 
@@ -278,8 +278,19 @@ def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding
         why=_why(verdict),
         because=_because(verdict) if every_because else (),
         contradictions=tuple(
-            Disagreement(*map(printable, (one.prevailing.id, one.yielding.id, one.yielding.says, one.rule.replace("-", " "), one.why)))
-            for one in verdict.contradictions
+            Disagreement(
+                *map(
+                    printable,
+                    (
+                        contradiction.prevailing.id,
+                        contradiction.yielding.id,
+                        contradiction.yielding.says,
+                        contradiction.rule.replace("-", " "),
+                        contradiction.why,
+                    ),
+                )
+            )
+            for contradiction in verdict.contradictions
         ),
         deciding_sentence=deciding_sentence(verdict) if deciding else "",
         deciding=_deciding(verdict) if deciding else (),
@@ -362,9 +373,9 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
         return found
     telling: Counter[str] = Counter()
     at_stake: dict[str, int] = {}
-    for finding in (one for one in verdict.open if not one.error):
+    for finding in (finding for finding in verdict.open if not finding.error):
         rank = finding.pack.tier_rank(finding.clause.caps or "")
-        for part, reads in enumerate(one.missing for one in finding.evaluations()):
+        for part, reads in enumerate(evaluation.missing for evaluation in finding.evaluations()):
             telling.update({read.field for read in reads} if part == 0 else ())
             at_stake.update({read.field: max(rank, at_stake.get(read.field, 0)) for read in reads if part == 1})
     first = sorted(found, key=lambda gap: -telling[gap.name])[:TELLING_MAX]

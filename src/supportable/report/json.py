@@ -33,13 +33,13 @@ def render(judgement: Judgement) -> str:
         "answer": plain_of(judgement.answer) if judgement.answer is not None else None,
         "verdicts": [verdict_of(verdict, search=_is_asked(verdict, judgement)) for verdict in judgement.verdicts],
         "read": [{"file": file, "reader": reader} for file, reader in judgement.read],
-        "unread": [{"file": one.file, "reason": one.reason} for one in judgement.unread],
+        "unread": [{"file": unread.file, "reason": unread.reason} for unread in judgement.unread],
         "not_judged": [{"what": what, "reason": reason} for what, reason in not_judged(judgement)],
         "attestations": [
-            {"field": one.field, "value": one.value, "made_on": one.made_on, "age_days": one.days}
-            for one in ages(judgement.deployment.facts, judgement.as_of)
+            {"field": age.field, "value": age.value, "made_on": age.made_on, "age_days": age.days}
+            for age in ages(judgement.deployment.facts, judgement.as_of)
         ],
-        "waivers": [_waiver_of(one) for one in judgement.waivers],
+        "waivers": [_waiver_of(waiver) for waiver in judgement.waivers],
     }
     return indented(document)
 
@@ -83,13 +83,13 @@ def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
         "left_open": list(deciding.left_open),
         "contradictions": [
             {
-                "prevailing": one.prevailing.id,
-                "yielding": one.yielding.id,
-                "yielding_says": one.yielding.says,
-                "rule": one.rule,
-                "why": one.why,
+                "prevailing": contradiction.prevailing.id,
+                "yielding": contradiction.yielding.id,
+                "yielding_says": contradiction.yielding.says,
+                "rule": contradiction.rule,
+                "why": contradiction.why,
             }
-            for one in verdict.contradictions
+            for contradiction in verdict.contradictions
         ],
         "documents": [_document_of(document) for document in _documents(verdict)],
         "findings": [finding_of(finding) for finding in verdict.findings],
@@ -131,12 +131,12 @@ def finding_of(finding: Finding) -> dict[str, Any]:
     elif finding.outcome == "false":
         rows = endings(clause, finding.pack.matrices, finding.explainer.deployment)
         if rows:
-            found["ended"] = [{"matrix": one.matrix, "row": one.row, "until": one.until, "item": one.item} for one in rows]
+            found["ended"] = [{"matrix": row.matrix, "row": row.row, "until": row.until, "item": row.item} for row in rows]
         near = near_rows(clause, finding.pack.matrices, finding.explainer.deployment)
         if near:
             found["near_rows"] = [
-                {"matrix": one.matrix, "row": one.row, "field": one.field, "asks": condition_lines(one.cell)[0], "item": one.item}
-                for one in near
+                {"matrix": row.matrix, "row": row.row, "field": row.field, "asks": condition_lines(row.cell)[0], "item": row.item}
+                for row in near
             ]
     found["facts"] = [_fact_of(read) for read in finding.facts]
     found["missing"] = [

@@ -79,7 +79,7 @@ def _fine_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Elemen
 
 
 def _strict_suite(verdict: Verdict, judgement: Judgement) -> ElementTree.Element:
-    excepted = {one.waiver.clause: one.waiver for one in judgement.waivers if one.counts and not one.waiver.leaves}
+    excepted = {waiver.waiver.clause: waiver.waiver for waiver in judgement.waivers if waiver.counts and not waiver.waiver.leaves}
     judged = [(finding, _result(finding, excepted.get(finding.clause.id))) for finding in verdict.findings if finding.clause.kind in JUDGED]
     cases = [
         _case(_class_of(finding), finding.clause.id, result, _basis(finding) if result.tag in ("failure", "error") else ())
@@ -158,10 +158,11 @@ def _basis(finding: Finding) -> list[str]:
 
 
 def _not_read(judgement: Judgement) -> list[str]:
-    lines = [f"not read: {one.file}: {one.reason}" for one in judgement.unread]
+    lines = [f"not read: {unread.file}: {unread.reason}" for unread in judgement.unread]
     lines += [f"not checked: {what}: {reason}" for what, reason in not_judged(judgement)]
     lines += [
-        f"waiver {one.waiver.reference} for {one.waiver.clause}: {waiver_needed(one, judgement.verdicts)}" for one in judgement.waivers
+        f"waiver {waiver.waiver.reference} for {waiver.waiver.clause}: {waiver_needed(waiver, judgement.verdicts)}"
+        for waiver in judgement.waivers
     ]
     return lines or ["all input files were read"]
 

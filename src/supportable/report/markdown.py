@@ -35,7 +35,10 @@ def render(judgement: Judgement) -> str:
         ("Recommended", _by_issuer(page, _recommended)),
         ("Responsibilities", _by_issuer(page, _duties)),
         ("Vendor notes", _by_issuer(page, _statements)),
-        ("Waivers", [f"- {code(one.clause)} {prose(one.state)}\n  - {prose(one.told)} ({code(one.place)})" for one in page.waivers]),
+        (
+            "Waivers",
+            [f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.told)} ({code(waiver.place)})" for waiver in page.waivers],
+        ),
         ("Skipped", [f"- {code(what)}: {prose(reason)}" for what, reason in (*page.not_judged, *page.unread)]),
         ("Checked", [*_judged(page)]),
     ):
@@ -51,7 +54,7 @@ def prose(text: str) -> str:
     'a \\\\<b\\\\> of `x|y`, see `https://example.org`'
     """
     parts: list[Piece] = []
-    for piece in (one for given in pieces(text) for one in ([given] if given.code else _linked(given.text))):
+    for piece in (part for given in pieces(text) for part in ([given] if given.code else _linked(given.text))):
         # Two adjacent code spans would be parsed as a different one.
         if piece.code and parts and parts[-1].code:
             parts[-1] = Piece(parts[-1].text + piece.text, True)
@@ -123,19 +126,19 @@ def _headed(answer: Answer) -> Iterator[str]:
     yield from _found_rules(answer) if answer.kind != VERDICT or answer.only_rule else ()
     for alike in answer.matters:
         yield f"- {prose(printable(alike[0].text))}" + (f" Unless {prose(alike[0].unless)}." if alike[0].unless else "")
-        fix = next((one.fix for one in alike if one.fix), None)
+        fix = next((problem.fix for problem in alike if problem.fix), None)
         yield from ([f"  - Fix: {prose(printable(fix))}"] if fix else [])
-        for one in alike:
-            said = f"“{prose(one.words)}” — " if one.words else ""
-            yield f"  - {said}{prose(issuer_name(one.issuer))}: {prose(one.document)}"
-    yield from (f"- {NO_DOCUMENT}: {prose(one)}" for one in answer.not_covered)
-    yield from (f"  - {prose(printable(one))}" for one in silence_in_words(answer))
+        for problem in alike:
+            said = f"“{prose(problem.words)}” — " if problem.words else ""
+            yield f"  - {said}{prose(issuer_name(problem.issuer))}: {prose(problem.document)}"
+    yield from (f"- {NO_DOCUMENT}: {prose(text)}" for text in answer.not_covered)
+    yield from (f"  - {prose(printable(text))}" for text in silence_in_words(answer))
     yield from (f"- {prose(printable(note.text))}" for note in answer.third_party)
     yield from (f"- {prose(printable(advice.text))}" for advice in answer.advice)
-    yield from (f"- {prose(printable(one.text))}" for one in answer.contradictions)
-    yield from (f"- Question: {prose(one.text)}" for one in answer.questions)
-    yield from (f"- Passed: {prose(printable(one.text))}" for one in answer.fine)
-    ordinary = list(dict.fromkeys(one.text for one in answer.assumed if not one.ask))
+    yield from (f"- {prose(printable(contradiction.text))}" for contradiction in answer.contradictions)
+    yield from (f"- Question: {prose(question.text)}" for question in answer.questions)
+    yield from (f"- Passed: {prose(printable(check.text))}" for check in answer.fine)
+    ordinary = list(dict.fromkeys(assumption.text for assumption in answer.assumed if not assumption.ask))
     if ordinary:
         yield f"- Assumptions: {prose('; '.join(ordinary))}."
     if answer.until is not None:
@@ -161,9 +164,9 @@ def _why(opinion: IssuerReport) -> Iterator[str]:
     if opinion.tone == "silent":
         yield "- no rule applies" + (", because of" if opinion.because else "")
         yield from (f"  - {_fact(line)}" for line in opinion.because)
-    for one in opinion.contradictions:
-        yield f"- two documents disagree; {code(one.yielding)} says otherwise: {prose(one.yielding_says)}"
-        yield f"  - {code(one.prevailing)} takes precedence ({prose(one.rule)}): {prose(one.why)}"
+    for contradiction in opinion.contradictions:
+        yield f"- two documents disagree; {code(contradiction.yielding)} says otherwise: {prose(contradiction.yielding_says)}"
+        yield f"  - {code(contradiction.prevailing)} takes precedence ({prose(contradiction.rule)}): {prose(contradiction.why)}"
 
 
 def _basis(reason: Reason) -> Iterator[str]:
@@ -205,7 +208,7 @@ def _open(opinion: IssuerReport) -> Iterator[str]:
 
 
 def _recommended(opinion: IssuerReport) -> Iterator[str]:
-    return (f"- {prose(one.says)} ({prose(one.state)}; {code(one.clause)})" for one in opinion.recommended)
+    return (f"- {prose(advice.says)} ({prose(advice.state)}; {code(advice.clause)})" for advice in opinion.recommended)
 
 
 def _duties(opinion: IssuerReport) -> Iterator[str]:
@@ -215,7 +218,7 @@ def _duties(opinion: IssuerReport) -> Iterator[str]:
 
 
 def _statements(opinion: IssuerReport) -> Iterator[str]:
-    return (f"- {prose(one.text)} ({code(one.clause)})" for one in opinion.not_claimed)
+    return (f"- {prose(statement.text)} ({code(statement.clause)})" for statement in opinion.not_claimed)
 
 
 def _judged(page: Report) -> Iterator[str]:
@@ -227,8 +230,8 @@ def _judged(page: Report) -> Iterator[str]:
             f"{counts.unknown} undecided, {counts.not_applicable} do not apply"
         )
         yield from (
-            f"  - {prose(one.id)}: {prose(one.title)} ({prose(one.date)}; retrieved {one.retrieved}; {code(one.address)})"
-            for one in opinion.documents
+            f"  - {prose(document.id)}: {prose(document.title)} ({prose(document.date)}; retrieved {document.retrieved}; {code(document.address)})"
+            for document in opinion.documents
         )
     yield from (f"- {prose(attested)}" for attested in page.attested)
     for file, reader in page.read:

@@ -40,7 +40,7 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
         for issuer, body in bodies:
             lines += [*([f" {issuer}"] if len(_shown(page)) > 1 else []), *body]
     if page.waivers:
-        lines += ["", paint("Waivers", "1"), *(line for one in page.waivers for line in _waived(one, width))]
+        lines += ["", paint("Waivers", "1"), *(line for waiver in page.waivers for line in _waived(waiver, width))]
     left_out = [line for what, reason in (*page.not_judged, *page.unread) for line in filled(f"{what}: {reason}", width, 2, 4)]
     if left_out:
         lines += ["", paint("Skipped", "1"), *left_out]
@@ -49,19 +49,19 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
 
 def _shown(page: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors whose rules may apply, or all vendors if there are none."""
-    return tuple(one for one in page.opinions if one.tone != "silent") or page.opinions
+    return tuple(opinion for opinion in page.opinions if opinion.tone != "silent") or page.opinions
 
 
 def _sure(page: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors whose advice and duties are shown: of several, only those whose rules certainly apply."""
     shown = _shown(page)
-    return shown if len(shown) == 1 else tuple(one for one in shown if one.applies)
+    return shown if len(shown) == 1 else tuple(opinion for opinion in shown if opinion.applies)
 
 
 def _silent(page: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors that are only listed by name."""
     shown = _shown(page)
-    return tuple(one for one in page.opinions if one not in shown)
+    return tuple(opinion for opinion in page.opinions if opinion not in shown)
 
 
 def _answer(page: Report, judgement: Judgement, width: int, colour: bool, paint: Paint) -> Iterator[str]:
@@ -85,7 +85,7 @@ def _answer(page: Report, judgement: Judgement, width: int, colour: bool, paint:
             yield line.replace(opinion.answer, paint(opinion.answer, "1;" + _COLOURS[opinion.tone]), 1) if number == 0 else line
         if opinion.without_waivers:
             yield from filled(opinion.without_waivers, width, 2, 2)
-    others = [*(one.issuer for one in _silent(page)), *page.others]
+    others = [*(opinion.issuer for opinion in _silent(page)), *page.others]
     if others:
         yield from filled(f"Not involved: {', '.join(others)}", width, 0, 2)
 
@@ -102,9 +102,9 @@ def _why(opinion: IssuerReport, width: int) -> Iterator[str]:
     if opinion.because:
         yield from filled(f"no rule of {opinion.issuer} applies, because of", width, 2, 4)
         yield from _facts(opinion.because, width)
-    for one in opinion.contradictions:
-        yield from filled(f"two documents disagree; {one.yielding} says otherwise: {one.yielding_says}", width, 2, 4)
-        yield from filled(f"{one.prevailing} takes precedence ({one.rule}): {one.why}", width, 4, 4)
+    for contradiction in opinion.contradictions:
+        yield from filled(f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}", width, 2, 4)
+        yield from filled(f"{contradiction.prevailing} takes precedence ({contradiction.rule}): {contradiction.why}", width, 4, 4)
 
 
 def _left(reason: Reason) -> str:
@@ -153,7 +153,9 @@ def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
             then = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{_more(names)}"
         yield from filled(then, width, 4, 6)
     # Most severe first, then those that need the fewest facts.
-    against = sorted((one for one in opinion.open if one.against), key=lambda one: (-_DEPTH.get(one.leaves, 0), len(one.missing)))
+    against = sorted(
+        (reason for reason in opinion.open if reason.against), key=lambda reason: (-_DEPTH.get(reason.leaves, 0), len(reason.missing))
+    )
     if len(opinion.open) > open_max:
         names = [reason.clause for reason in opinion.open]
         told = ", ".join(names) if opinion.applies else f"{', '.join(names[:TELLING_MAX])}{_more(names, TELLING_MAX)}"
@@ -194,10 +196,10 @@ def _missing(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
             yield from filled(reason, width, 6, 6)
 
 
-def _waived(one: Waived, width: int) -> Iterator[str]:
-    yield from filled(f"{one.clause}: {one.state}", width, 2, 4)
-    yield from filled(one.told, width, 4, 4)
-    yield from filled(one.place, width, 4, 4)
+def _waived(waiver: Waived, width: int) -> Iterator[str]:
+    yield from filled(f"{waiver.clause}: {waiver.state}", width, 2, 4)
+    yield from filled(waiver.told, width, 4, 4)
+    yield from filled(waiver.place, width, 4, 4)
 
 
 def _recommended(opinion: IssuerReport, width: int) -> Iterator[str]:

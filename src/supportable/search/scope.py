@@ -77,11 +77,11 @@ def _possible(condition: Condition, matrices: Mapping[str, Matrix], *, wanted: b
             rows = tuple(All(tuple(cell for cell in row.cells if cell is not None)) for row in matrices[name].rows if row.listed)
             return _possible(Any(rows), matrices, wanted=True)
         case All(parts) | Any(parts):
-            each = [_possible(part, matrices, wanted=wanted) for part in parts]
-            fields = {field for part in each for field in part}
+            per_part = [_possible(part, matrices, wanted=wanted) for part in parts]
+            fields = {field for part in per_part for field in part}
             if isinstance(condition, All) == wanted:
-                return {field: set.intersection(*(part[field] for part in each if field in part)) for field in fields}
-            return {field: set.union(*(part[field] for part in each)) for field in fields if all(field in part for part in each)}
+                return {field: set.intersection(*(part[field] for part in per_part if field in part)) for field in fields}
+            return {field: set.union(*(part[field] for part in per_part)) for field in fields if all(field in part for part in per_part)}
         case _:
             return {}
 
@@ -103,7 +103,9 @@ def fit_of(scope: Values, named: Values) -> Fit:
         elif any(value in allowed for value in values):
             matched += [field] if is_specific(field, allowed) else []
         else:
-            same_series = FIELDS[field].ordered and {_family(field, value) for value in values} & {_family(field, one) for one in allowed}
+            same_series = FIELDS[field].ordered and {_family(field, value) for value in values} & {
+                _family(field, candidate) for candidate in allowed
+            }
             (other_release if same_series else other_product).extend((field, value) for value in values)
     return Fit(tuple(other_product), tuple(other_release), tuple(matched), tuple(unnamed))
 

@@ -39,9 +39,9 @@ class Model:
 
     def vector(self, texts: Sequence[str]) -> bytes:
         """Return the mean of the vectors of some texts, at length 1."""
-        each = [self._tokenizer.encode(text.encode(errors="replace").decode()).ids[:TOKENS_MAX] for text in texts[:TEXTS_MAX]]
-        ids, mask = (np.zeros((len(each), max(map(len, each))), np.int64) for _ in range(2))
-        for row, tokens in enumerate(each):
+        encoded = [self._tokenizer.encode(text.encode(errors="replace").decode()).ids[:TOKENS_MAX] for text in texts[:TEXTS_MAX]]
+        ids, mask = (np.zeros((len(encoded), max(map(len, encoded))), np.int64) for _ in range(2))
+        for row, tokens in enumerate(encoded):
             ids[row, : len(tokens)], mask[row, : len(tokens)] = tokens, 1
         inputs = {"input_ids": ids, "attention_mask": mask, "token_type_ids": np.zeros_like(ids)}
         states = self._session.run(None, {wanted.name: inputs[wanted.name] for wanted in self._session.get_inputs()})[0]

@@ -42,8 +42,10 @@ def odd_facts(
     `values` returns the known values of a field, and `is_empty` whether a listing is known to be empty.
     """
     conditions = {condition for clause in clauses for condition in conditions_read(clause, matrices)}
-    ordered = {one.field for one in conditions if isinstance(one, Order) and FIELDS[one.field].kind in ("name", "version")}
-    asked = {one.listing for one in conditions if isinstance(one, Every) and one.if_empty is Truth.UNKNOWN}
+    ordered = {
+        condition.field for condition in conditions if isinstance(condition, Order) and FIELDS[condition.field].kind in ("name", "version")
+    }
+    asked = {condition.listing for condition in conditions if isinstance(condition, Every) and condition.if_empty is Truth.UNKNOWN}
     unordered = ((field, [value for value in values(field) if FIELDS[field].order_key(value) is None]) for field in sorted(ordered))
     return Odd({field: tuple(dict.fromkeys(found)) for field, found in unordered if found}, frozenset(filter(is_empty, asked)))
 
@@ -65,18 +67,20 @@ def odd_facts_of(deployment: Deployment, clauses: Iterable[Clause], matrices: tu
 
 def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], odd: Odd) -> Readings:
     """Return the readings of requirements."""
-    tables = {one.id: one for one in matrices}
+    tables = {matrix.id: matrix for matrix in matrices}
     lenient, strict = _Reading(tables, odd, True), _Reading(tables, odd, False)
     alike: list[Clause] = []
     both: list[tuple[Clause, Clause]] = []
     for clause in clauses:
-        one, other = lenient.clause(clause), strict.clause(clause)
-        if one == other:
+        favourable, other = lenient.clause(clause), strict.clause(clause)
+        if favourable == other:
             alike.append(clause)
         else:
-            both.append((one, other))
+            both.append((favourable, other))
     made = (*matrices, *lenient.made.values(), *strict.made.values())
-    return Readings(alike=tuple(alike), lenient=tuple(one for one, _ in both), strict=tuple(other for _, other in both), matrices=made)
+    return Readings(
+        alike=tuple(alike), lenient=tuple(favourable for favourable, _ in both), strict=tuple(other for _, other in both), matrices=made
+    )
 
 
 class _Reading:

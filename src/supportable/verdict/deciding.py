@@ -110,7 +110,7 @@ class Search:
         return self._met()
 
     def _met(self) -> tuple[str, ...]:
-        return tuple(one for one in self.may_be_open if one in self.left_open)
+        return tuple(clause for clause in self.may_be_open if clause in self.left_open)
 
     def decides_alone(self, field: str) -> bool:
         """Return whether a field, known for every item it is unknown of, decides the verdict by itself, whatever it is.
@@ -164,8 +164,8 @@ class Search:
         tried.add(end)
         # What leaves most clauses unknown is most likely to leave the verdict undecided.
         longer = [{**so_far, slots[0]: value} for value in self.domain(slots[0])]
-        for look, one in sorted(((self._look(one), one) for one in longer), key=lambda pair: -len(pair[0].unknown)):
-            found = self._search(slots[1:], one, look, tried)
+        for look, extended in sorted(((self._look(extended), extended) for extended in longer), key=lambda pair: -len(pair[0].unknown)):
+            found = self._search(slots[1:], extended, look, tried)
             if found is not None:
                 return found
         return None
@@ -186,16 +186,16 @@ class Search:
         return rest, assignment
 
     def _smallest_hitting(self, to_hit: list[frozenset[FactRef]]) -> tuple[FactRef, ...]:
-        forced = {slot for one in to_hit if len(one) == 1 for slot in one}
-        open_sets = [one for one in to_hit if one.isdisjoint(forced)]
-        useful = [slot for slot in self.unknown if any(slot in one for one in open_sets)]
+        forced = {slot for group in to_hit if len(group) == 1 for slot in group}
+        open_sets = [group for group in to_hit if group.isdisjoint(forced)]
+        useful = [slot for slot in self.unknown if any(slot in group for group in open_sets)]
         tried = 0
         for size in range(len(useful) + 1):
             for chosen in combinations(useful, size):
                 tried += 1
                 if tried > 20 * self.tests_at_most:
                     raise _OutOfBudget
-                if all(not one.isdisjoint(chosen) for one in open_sets):
+                if all(not group.isdisjoint(chosen) for group in open_sets):
                     return tuple(slot for slot in self.unknown if slot in forced or slot in chosen)
         raise AssertionError("the whole of `unknown` hits every set taken from it")
 

@@ -28,7 +28,7 @@ def endings(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployment
     """Return the distinct expired rows that match this deployment in the tables of a clause's `requires`."""
     if clause.requires is None:
         return ()
-    by_id = {one.id: one for one in matrices}
+    by_id = {matrix.id: matrix for matrix in matrices}
     return tuple(dict.fromkeys(_below(clause.requires, by_id, deployment, None)))
 
 
@@ -54,8 +54,8 @@ def _below(condition: Condition, matrices: dict[str, Matrix], deployment: Deploy
         case Not(part):
             yield from _below(part, matrices, deployment, item)
         case Every(listing, part) | Some(listing, part):
-            for one in deployment.listing(listing).items:
-                yield from _below(part, matrices, deployment, one)
+            for member in deployment.listing(listing).items:
+                yield from _below(part, matrices, deployment, member)
         case InMatrix(name):
             for row, truths in rows_about(matrices[name], deployment, item):
                 if row.over and row.dates.until is not None and UNKNOWN not in truths:

@@ -104,7 +104,10 @@ class MatrixIndex:
         # Use the local variable: another thread may clear the cache.
         if found is None:
             truths = [
-                (row, holds(cell, value)) for row, one in enumerate(self.matrix.rows) for cell in [one.cells[number]] if cell is not None
+                (row, holds(cell, value))
+                for row, entry in enumerate(self.matrix.rows)
+                for cell in [entry.cells[number]]
+                if cell is not None
             ]
             if len(known) > 1000:
                 known.clear()
@@ -144,7 +147,7 @@ class Explainer:
 
     def __init__(self, deployment: Deployment, matrices: tuple[Matrix, ...]) -> None:
         self.deployment = deployment
-        self.matrices: Mapping[str, Matrix] = {one.id: one for one in matrices}
+        self.matrices: Mapping[str, Matrix] = {matrix.id: matrix for matrix in matrices}
         self.known: dict[tuple[int, int], Evaluation] = {}
 
     def evaluate_clause(self, clause: Clause) -> tuple[Evaluation, Evaluation]:
@@ -166,7 +169,7 @@ class Explainer:
             elif isinstance(condition, _OVER_ITEMS) and (listing := self.deployment.listing(condition.listing)).items:
                 every = isinstance(condition, Every)
                 whole = completeness(condition.listing, listing, TRUE if every else FALSE)
-                found = _joined([*[self.evaluate(condition.part, one) for one in listing.items], whole], every=every)
+                found = _joined([*[self.evaluate(condition.part, member) for member in listing.items], whole], every=every)
             elif isinstance(condition, InMatrix):
                 found = index_of(self.matrices[condition.matrix]).evaluate(self.deployment, item)
             else:
@@ -363,7 +366,7 @@ class _ExplainWriter(Writer):
 
     def _emit_joined(self, conditions: tuple[Condition, ...], depth: int, sign: str, neutral: Truth) -> _Part:
         """Write an `all` or `any`: it rests on the parts that have its truth."""
-        parts = [self._emit(one, depth) for one in conditions]
+        parts = [self._emit(condition, depth) for condition in conditions]
         if not parts:
             return _Part(truth=str(int(neutral)), reads="()", read=None, fields=frozenset(), plain=True)
         if len(parts) == 1:
@@ -379,8 +382,8 @@ class _ExplainWriter(Writer):
         return whole
 
     def _emit_matrix(self, name: str, depth: int) -> _Part:
-        table = next(one for one in self.pack.matrices if one.id == name)
-        look_up = f"look_up_{[one.id for one in self.pack.matrices].index(name)}"
+        table = next(matrix for matrix in self.pack.matrices if matrix.id == name)
+        look_up = f"look_up_{[matrix.id for matrix in self.pack.matrices].index(name)}"
         self.constants[look_up] = index_of(table).look_up
         locals_ = [self.field(column) for column in table.columns]
         values, reads = (f"({''.join(f'{before}{local}, ' for local in locals_)})" for before in ("", "r"))
@@ -405,7 +408,7 @@ def _both(first: _Part, second: _Part) -> str:
 def _flat(condition: All | Any) -> tuple[Condition, ...]:
     """Flatten nested conditions of the same type, which depend on the same facts in the same order."""
     return tuple(
-        one
+        flattened
         for part in condition.parts
-        for one in (_flat(part) if isinstance(part, All | Any) and type(part) is type(condition) else (part,))
+        for flattened in (_flat(part) if isinstance(part, All | Any) and type(part) is type(condition) else (part,))
     )

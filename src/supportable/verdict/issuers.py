@@ -12,11 +12,15 @@ from supportable.policy.compile import Compiled
 def of_issuers(compiled: Iterable[Compiled], issuers: Sequence[str]) -> list[Compiled]:
     """Return the packs of some issuers; an issuer is known by its name, too."""
     every = list(compiled)
-    names = {name.casefold(): one.pack.issuer for one in every for name in (one.pack.issuer, issuer_name(one.pack.issuer))}
-    unknown = [one for one in issuers if one.casefold() not in names]
+    names = {
+        name.casefold(): compiled_pack.pack.issuer
+        for compiled_pack in every
+        for name in (compiled_pack.pack.issuer, issuer_name(compiled_pack.pack.issuer))
+    }
+    unknown = [issuer for issuer in issuers if issuer.casefold() not in names]
     if unknown:
-        known = ", ".join(sorted({one.pack.issuer for one in every}))
+        known = ", ".join(sorted({compiled_pack.pack.issuer for compiled_pack in every}))
         near = nearest(unknown[0], names)
         raise UsageError(f"unknown vendor `{unknown[0]}`", None, f"did you mean `{near}`?" if near else f"known vendors: {known}")
-    wanted = {names[one.casefold()] for one in issuers}
-    return [one for one in every if one.pack.issuer in wanted]
+    wanted = {names[issuer.casefold()] for issuer in issuers}
+    return [compiled_pack for compiled_pack in every if compiled_pack.pack.issuer in wanted]

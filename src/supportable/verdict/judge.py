@@ -95,17 +95,17 @@ def _findings(deployment: Deployment, pack: Pack, outcomes: Outcomes, errors: Ma
     # Bypass `__init__`: calling it for each finding would cost as much as explaining them.
     kind = _LateFinding if explained is None else Finding
     found = tuple(map(object.__new__, repeat(kind, len(pack.clauses))))
-    for one, clause, code in zip(found, pack.clauses, outcomes.outcomes, strict=True):
-        one.clause = clause
-        one.pack = pack
-        one.code = code
-        one.outcome = WORDS[code]
-        one.explainer = explainer
-        one.error = ""
+    for finding, clause, code in zip(found, pack.clauses, outcomes.outcomes, strict=True):
+        finding.clause = clause
+        finding.pack = pack
+        finding.code = code
+        finding.outcome = WORDS[code]
+        finding.explainer = explainer
+        finding.error = ""
     if explained is not None:
-        for one, facts, missing in zip(found, *explained, strict=True):
-            one.facts = facts
-            one.missing = missing
+        for finding, facts, missing in zip(found, *explained, strict=True):
+            finding.facts = facts
+            finding.missing = missing
     for number, error in errors.items():
         found[number].error = error
     return found
@@ -186,12 +186,12 @@ class Verdict:
     @cached_property
     def findings(self) -> tuple[Finding, ...]:
         """One finding a clause, in the order of the packs."""
-        return tuple(one for number in range(len(self._parts)) for one in self._findings_of(number))
+        return tuple(finding for number in range(len(self._parts)) for finding in self._findings_of(number))
 
     @cached_property
     def opened_findings(self) -> tuple[Finding, ...]:
         """The findings of the loaded packs, which are those with a clause that may apply."""
-        return tuple(one for number, part in enumerate(self._parts) if part[0].skipped is None for one in self._findings_of(number))
+        return tuple(finding for number, part in enumerate(self._parts) if part[0].skipped is None for finding in self._findings_of(number))
 
     def _findings_of(self, number: int) -> tuple[Finding, ...]:
         if number not in self._found:
@@ -228,19 +228,19 @@ class Verdict:
     @property
     def cited(self) -> tuple[str, ...]:
         """The documents whose clauses were judged, each once."""
-        cited = [one.clause.citation.document for one in self.opened_findings]
-        return tuple(dict.fromkeys([*cited, *(document for one in self.skipped_packs for document in one.documents)]))
+        cited = [finding.clause.citation.document for finding in self.opened_findings]
+        return tuple(dict.fromkeys([*cited, *(document for pack in self.skipped_packs for document in pack.documents)]))
 
     @cached_property
     def failed(self) -> tuple[Finding, ...]:
         """The requirements that do not hold, those with the lowest cap first."""
-        found = [one for one in self.opened_findings if one.clause.kind == "requirement" and one.code == FALSE]
-        return tuple(sorted(found, key=lambda one: -one.pack.tier_rank(one.clause.caps or "")))
+        found = [finding for finding in self.opened_findings if finding.clause.kind == "requirement" and finding.code == FALSE]
+        return tuple(sorted(found, key=lambda finding: -finding.pack.tier_rank(finding.clause.caps or "")))
 
     @cached_property
     def open(self) -> tuple[Finding, ...]:
         """The requirements that are unknown and could fail."""
-        return tuple(one for one in self.opened_findings if one.clause.kind == "requirement" and one.code == UNKNOWN)
+        return tuple(finding for finding in self.opened_findings if finding.clause.kind == "requirement" and finding.code == UNKNOWN)
 
     @property
     def deciding(self) -> DecidingFacts:
@@ -262,7 +262,7 @@ class Verdict:
         """The pairs of clauses that both apply as written and differ, of which one yields to the other."""
         found = []
         for compiled, _, _ in self._parts:
-            matrices = {one.id: one for one in compiled.pack.matrices}
+            matrices = {matrix.id: matrix for matrix in compiled.pack.matrices}
             by_id = {clause.id: clause for clause in compiled.pack.clauses}
             for clause in compiled.pack.clauses:
                 for other in clause.yields_to:
@@ -279,15 +279,15 @@ class Verdict:
     @property
     def set_aside(self) -> tuple[tuple[str, str], ...]:
         """Documents left out for their dates, each with the reason."""
-        return tuple(one for compiled, _, _ in self._parts for one in compiled.pack.set_aside)
+        return tuple(entry for compiled, _, _ in self._parts for entry in compiled.pack.set_aside)
 
 
-def _alike(one: Clause, other: Clause, deployment: Deployment, matrices: Mapping[str, Matrix]) -> bool:
+def _alike(clause: Clause, other: Clause, deployment: Deployment, matrices: Mapping[str, Matrix]) -> bool:
     """Return whether two requirements agree: both pass, or both fail with the same tier. Newer revisions often repeat older ones."""
-    if one.requires is None or other.requires is None:
+    if clause.requires is None or other.requires is None:
         return False
-    truths = [evaluate(clause.requires, deployment, matrices).truth for clause in (one, other) if clause.requires is not None]
-    return truths[0] is truths[1] and (truths[0] is Truth.TRUE or (truths[0] is Truth.FALSE and one.caps == other.caps))
+    truths = [evaluate(clause.requires, deployment, matrices).truth for clause in (clause, other) if clause.requires is not None]
+    return truths[0] is truths[1] and (truths[0] is Truth.TRUE or (truths[0] is Truth.FALSE and clause.caps == other.caps))
 
 
 class Judgement(NamedTuple):
@@ -311,7 +311,7 @@ class Judgement(NamedTuple):
     def empty(self) -> bool:
         """Whether nothing at all is known of the deployment: no fact, disputed or not, and no item of a listing."""
         found = self.deployment.listings.values()
-        return not self.deployment.facts and not any(one.items or one.sources for one in found)
+        return not self.deployment.facts and not any(listing.items or listing.sources for listing in found)
 
 
 def judge(deployment: Deployment, packs: Iterable[Compiled], waivers: Sequence[WaiverStatus] = ()) -> tuple[Verdict, ...]:
@@ -339,12 +339,12 @@ def evaluate_clause(clause: Clause, deployment: Deployment, matrices: Mapping[st
 
 def judge_by_reference(pack: Pack, deployment: Deployment) -> tuple[Outcomes, Mapping[int, str]]:
     """Return what the compiled function must return, by the reference evaluator, and the errors of clauses that raised."""
-    matrices = {one.id: one for one in pack.matrices}
+    matrices = {matrix.id: matrix for matrix in pack.matrices}
     outcomes, errors = [], {}
     applied = False
     for number, clause in enumerate(pack.clauses):
         try:
-            applies, requires = (one.truth for one in evaluate_clause(clause, deployment, matrices))
+            applies, requires = (evaluation.truth for evaluation in evaluate_clause(clause, deployment, matrices))
         except Exception as error:
             errors[number] = f"{type(error).__name__}: {error}"
             applies = requires = Truth.UNKNOWN
@@ -355,7 +355,7 @@ def judge_by_reference(pack: Pack, deployment: Deployment) -> tuple[Outcomes, Ma
 
 def outcome_of(clause: Clause, deployment: Deployment, matrices: tuple[Matrix, ...]) -> int:
     """Return the outcome of one clause by the reference evaluator."""
-    applies, requires = evaluate_clause(clause, deployment, {one.id: one for one in matrices})
+    applies, requires = evaluate_clause(clause, deployment, {matrix.id: matrix for matrix in matrices})
     return _outcome(applies.truth, requires.truth, clause.judged)
 
 

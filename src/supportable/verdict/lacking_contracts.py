@@ -18,7 +18,7 @@ def lacking_contracts(finding: Finding) -> Iterator[str]:
     """Yield a phrase for each party whose required contract is missing or has ended."""
     ended = finding.explainer.deployment.listing("contracts").ended
     for party in dict.fromkeys(_parties(finding.clause.requires, finding)):
-        days = [str(one.values["contracts.until"]) for one in ended if one.values.get(_PARTY) == party]
+        days = [str(contract.values["contracts.until"]) for contract in ended if contract.values.get(_PARTY) == party]
         whom = f"the {party.replace('-', ' ')}"
         yield f"the contract with {whom} ended on {max(days)}" if days else f"no contract with {whom}"
 
@@ -30,7 +30,7 @@ def _parties(condition: Condition | None, finding: Finding) -> Iterator[str]:
         for part in condition.parts:
             yield from _parties(part, finding)
     elif isinstance(condition, Some):
-        asked = [str(value) for one in walk(condition) if isinstance(one, Is) and one.field == _PARTY for value in one.values]
+        asked = [str(value) for test in walk(condition) if isinstance(test, Is) and test.field == _PARTY for value in test.values]
         # Where there is a contract and something else is wrong with it, the facts of the finding say what.
-        there = {one.values.get(_PARTY) for one in finding.explainer.deployment.listing("contracts").items}
+        there = {contract.values.get(_PARTY) for contract in finding.explainer.deployment.listing("contracts").items}
         yield from (party for party in asked if party not in there)

@@ -41,7 +41,7 @@ def near_rows(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployme
     """Return the nearest rows of the tables that a clause requires to list the deployment; none where a row lists it or has ended."""
     if clause.requires is None:
         return ()
-    by_id = {one.id: one for one in matrices}
+    by_id = {matrix.id: matrix for matrix in matrices}
     return tuple(dict.fromkeys(_below(clause.requires, by_id, deployment, None)))
 
 
@@ -51,9 +51,9 @@ def _below(condition: Condition, matrices: dict[str, Matrix], deployment: Deploy
             for part in parts:
                 yield from _below(part, matrices, deployment, item)
         case Every(listing, part) | Some(listing, part):
-            for one in deployment.listing(listing).items:
-                if evaluate(part, deployment, matrices, one).truth is FALSE:
-                    yield from _below(part, matrices, deployment, one)
+            for member in deployment.listing(listing).items:
+                if evaluate(part, deployment, matrices, member).truth is FALSE:
+                    yield from _below(part, matrices, deployment, member)
         case InMatrix(name):
             if evaluate(condition, deployment, matrices, item).truth is FALSE:
                 yield from _nearest(matrices[name], deployment, matrices, item)
@@ -76,7 +76,7 @@ def _nearest(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix]
         distance = _distance(near)
         if distance <= 1 - _ALIKE or FIELDS[near.field].kind != "text":
             found.append((distance, near))
-    return [near for _, near in sorted(found, key=lambda one: one[0])[:ROWS_MAX]]
+    return [near for _, near in sorted(found, key=lambda pair: pair[0])[:ROWS_MAX]]
 
 
 def _one_difference(row: Row, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> tuple[Condition, ...] | None:
@@ -102,5 +102,5 @@ def _distance(near: NearRow) -> float:
     # Imported here because few findings need it, and the command must start fast.
     from difflib import SequenceMatcher
 
-    texts = [one for one in near.cell.values if isinstance(one, str)]
+    texts = [listed for listed in near.cell.values if isinstance(listed, str)]
     return 1 - max((SequenceMatcher(None, value.casefold(), text.casefold()).ratio() for text in texts), default=0.0)

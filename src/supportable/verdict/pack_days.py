@@ -98,11 +98,17 @@ class PackDays:
     @cached_property
     def _changing(self) -> list[Clause]:
         """The clauses that may apply to the deployment and may differ from `base` on some date."""
-        dated = {name for name, one in self._documents.items() if self.known == EACH_DAY or one.effective_from or one.effective_until}
+        dated = {
+            name
+            for name, document in self._documents.items()
+            if self.known == EACH_DAY or document.effective_from or document.effective_until
+        }
         deployment = self._deployment
         if deployment is not None:
             # Contracts end, so no clause is ruled out by them.
-            deployment = deployment._replace(listings={name: one for name, one in deployment.listings.items() if name != "contracts"})
+            deployment = deployment._replace(
+                listings={name: listing for name, listing in deployment.listings.items() if name != "contracts"}
+            )
         return [
             clause
             for clause in self.whole.clauses

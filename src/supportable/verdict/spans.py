@@ -74,11 +74,11 @@ class Course(NamedTuple):
     @property
     def speaks(self) -> bool:
         """Whether the issuer says anything on any day."""
-        return any(one.verdict.applies for one in self.spans)
+        return any(span.verdict.applies for span in self.spans)
 
     def on(self, day: str) -> Span | None:
         """Return the span of a day, `None` where it was not asked about."""
-        within = (one for one in self.spans if (one.first is None or one.first <= day) and (one.last is None or day <= one.last))
+        within = (span for span in self.spans if (span.first is None or span.first <= day) and (span.last is None or day <= span.last))
         return next(within, None)
 
 
@@ -108,9 +108,9 @@ def timeline_by(deployment: Deployment, packs: Sequence[PackDays], asked: DaysAs
     for pack in packs:
         by_issuer.setdefault(pack.whole.issuer, []).append(pack)
     courses = tuple(_course(issuer, some, deployment, asked, waivers) for issuer, some in by_issuer.items())
-    speaking = [one for one in courses if one.speaks]
-    first = asked.since or min((one.first for one in speaking if one.first is not None), default=None)
-    last = asked.until or max((one.last for one in speaking if one.last is not None), default=None)
+    speaking = [course for course in courses if course.speaks]
+    first = asked.since or min((course.first for course in speaking if course.first is not None), default=None)
+    last = asked.until or max((course.last for course in speaking if course.last is not None), default=None)
     return Timeline(deployment=deployment, asked=asked, courses=courses, first=first, last=last, waivers=tuple(waivers))
 
 
@@ -156,7 +156,7 @@ class _Judging:
         self.deployment = deployment
         self.asked = asked
         own = {clause.id for pack in packs for clause in pack.whole.clauses}
-        self.waivers = tuple(one for one in waivers if one.clause in own)
+        self.waivers = tuple(waiver for waiver in waivers if waiver.clause in own)
         self.made: dict[int, tuple[Compiled, Outcomes, Mapping[int, str]]] = {}
 
     def days(self) -> list[str]:

@@ -87,7 +87,7 @@ def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause
         for clause in new.whole.clauses:
             if (new.whole.id, clause.id) in behind:
                 then, here = was.get(clause.id), now.get(clause.id)
-                left, leaves = ((one[0] if one is not None else clause).caps or "" for one in (then, here))
+                left, leaves = ((pair[0] if pair is not None else clause).caps or "" for pair in (then, here))
                 events = tuple(dict.fromkeys(_events(clause, new.whole, (before, after), deployment)))
                 found.append(
                     Cause(
@@ -132,7 +132,7 @@ def _left(moment: Moment) -> dict[tuple[str, str], _Left]:
 def _behind(before: Moment, after: Moment) -> set[tuple[str, str]]:
     left = _left(before), _left(after)
     verdicts = before.verdict, after.verdict
-    levels = [[NOT_COUNTED if level is None else int(level) for level in (one.best, one.worst)] for one in verdicts]
+    levels = [[NOT_COUNTED if level is None else int(level) for level in (verdict.best, verdict.worst)] for verdict in verdicts]
     absent = _Left((NOT_COUNTED, NOT_COUNTED))
     found = set()
     for name in {*left[0], *left[1]}:
@@ -148,16 +148,16 @@ def _behind(before: Moment, after: Moment) -> set[tuple[str, str]]:
         return found
     # Neither bound moved: the documents started or stopped applying, or the tier changed within one level.
     other = {name for name in {*left[0], *left[1]} if left[0].get(name) != left[1].get(name)}
-    grades = {tier.id for one in verdicts for tier in (one.best_tier, one.worst_tier) if tier is not None}
-    counting = {name for name in other for one in left if name in one and one[name].counts and one[name].caps in grades}
-    return counting if all(one.applies for one in verdicts) and counting else other
+    grades = {tier.id for verdict in verdicts for tier in (verdict.best_tier, verdict.worst_tier) if tier is not None}
+    counting = {name for name in other for side in left if name in side and side[name].counts and side[name].caps in grades}
+    return counting if all(verdict.applies for verdict in verdicts) and counting else other
 
 
 def _surely(moment: Moment) -> set[tuple[str, str]]:
     """Return the requirements that surely apply."""
     found = set()
     for part in moment.parts:
-        matrices = {one.id: one for one in part.pack.matrices}
+        matrices = {matrix.id: matrix for matrix in part.pack.matrices}
         for clause, code in part.found().values():
             if code in (FALSE, TRUE) or (
                 code == UNKNOWN and evaluate(clause.applies, moment.verdict.deployment, matrices).truth is Truth.TRUE
@@ -172,7 +172,7 @@ def _events(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deployment
     yield from _of_rows(clause, pack, sides, deployment, "")
     yield from _of_waivers(clause, sides)
     for other in clause.yields_to:
-        prevailing = next((one for one in pack.clauses if one.id == other.clause), None)
+        prevailing = next((clause for clause in pack.clauses if clause.id == other.clause), None)
         if prevailing is not None:
             yield from _of_document(prevailing, pack, sides, prevailing.id)
             yield from _of_clause(prevailing, pack, sides, prevailing.id)
@@ -181,7 +181,7 @@ def _events(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deployment
 
 def _of_document(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], through: str) -> Iterator[Event]:
     document = pack.document(clause.citation.document)
-    was, now = (document.set_aside(one.as_of, one.known) is None for one in sides)
+    was, now = (document.set_aside(side.as_of, side.known) is None for side in sides)
     if was != now:
         published = document.set_aside(sides[1].as_of, sides[0].known) != document.set_aside(sides[1].as_of, sides[1].known)
         kind = "ends" if was else "published" if published else "begins"
@@ -208,7 +208,7 @@ def _turned(dates: Dates, sides: tuple[Moment, Moment], event: Event) -> Iterato
 
 def _of_rows(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deployment: Deployment, through: str) -> Iterator[Event]:
     asked = set(matrices_read(clause))
-    matrices = {one.id: one for one in pack.matrices if one.id in asked and one.dated}
+    matrices = {matrix.id: matrix for matrix in pack.matrices if matrix.id in asked and matrix.dated}
     if not matrices:
         return
     items: dict[tuple[str, str], list[str]] = {}
@@ -249,8 +249,8 @@ def rows_asked(
         case Not(part):
             yield from rows_asked(part, matrices, deployment, item)
         case Every(listing, part) | Some(listing, part):
-            for one in deployment.listing(listing).items:
-                yield from rows_asked(part, matrices, deployment, one)
+            for member in deployment.listing(listing).items:
+                yield from rows_asked(part, matrices, deployment, member)
         case InMatrix(name) if name in matrices:
             for row in matrices[name].rows:
                 truths = (evaluate(cell, deployment, {}, item).truth for cell in row.cells if cell is not None)
@@ -261,10 +261,10 @@ def rows_asked(
 
 
 def _of_waivers(clause: Clause, sides: tuple[Moment, Moment]) -> Iterator[Event]:
-    for was, now in zip(*(_own(one.waivers, clause) for one in sides), strict=True):
+    for was, now in zip(*(_own(side.waivers, clause) for side in sides), strict=True):
         if was.counts != now.counts:
             yield Event(kind="begins" if now.counts else "ends", what="waiver", name=now.waiver.reference, document=None, citation=None)
 
 
 def _own(standings: Sequence[WaiverStatus], clause: Clause) -> list[WaiverStatus]:
-    return [one for one in standings if one.waiver.clause == clause.id]
+    return [status for status in standings if status.waiver.clause == clause.id]

@@ -45,14 +45,14 @@ class _Remainder(NamedTuple):
         return runs, _joined(shared, runs[-2]), _joined(shared, runs[-1])
 
 
-def _joined(one: Outcomes, other: Outcomes) -> Outcomes:
+def _joined(first: Outcomes, other: Outcomes) -> Outcomes:
     _, applies, best, worst, literal = other
     return Outcomes(
         outcomes=[],
-        applies=applies or one.applies,
-        best=max(best, one.best),
-        worst=max(worst, one.worst),
-        worst_literal=max(literal, one.worst_literal),
+        applies=applies or first.applies,
+        best=max(best, first.best),
+        worst=max(worst, first.worst),
+        worst_literal=max(literal, first.worst_literal),
     )
 
 
@@ -93,7 +93,7 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
     known = {} if known is None else known
     asked = with_placeholders(deployment)
     rest = [_remainder(compiled, asked, known) for compiled in packs]
-    explainers = [(Explainer(asked, one.pack.matrices), one.unknown) for one in rest]
+    explainers = [(Explainer(asked, remainder.pack.matrices), remainder.unknown) for remainder in rest]
     missing = (
         read
         for explainer, clauses in explainers
@@ -102,15 +102,17 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
         for read in part.missing
     )
     unknown = tuple(dict.fromkeys((read.field, read.item) for read in missing))
-    may_be_open = tuple(clause.id for one in rest for clause in one.parts[1].pack.clauses)
+    may_be_open = tuple(clause.id for remainder in rest for clause in remainder.parts[1].pack.clauses)
     # A clause in two readings is two clauses to the search.
-    clauses = [(clause, part.pack.matrices) for one in rest for part in one.parts for clause in part.pack.clauses]
+    clauses = [(clause, part.pack.matrices) for remainder in rest for part in remainder.parts for clause in part.pack.clauses]
 
     def look(assignment: Assignment) -> Probe:
         values, listings = assigned(asked, assignment)
-        found = [one.run(values, listings) for one in rest]
-        lenient = merged_ends([(one.pack, ends) for one, (_, ends, _) in zip(rest, found, strict=True)])
-        strict = merged_ends([(one.pack, ends) for one, (_, _, ends) in zip(rest, found, strict=True)]) if may_be_open else lenient
+        found = [remainder.run(values, listings) for remainder in rest]
+        lenient = merged_ends([(remainder.pack, ends) for remainder, (_, ends, _) in zip(rest, found, strict=True)])
+        strict = (
+            merged_ends([(remainder.pack, ends) for remainder, (_, _, ends) in zip(rest, found, strict=True)]) if may_be_open else lenient
+        )
         if is_decided(lenient) and is_decided(strict):
             differ = (lenient and lenient[0].level) != (strict and strict[0].level)
             return Probe(
@@ -131,10 +133,10 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
     for number, (clause, matrices) in enumerate(clauses):
         for name in fields_read(clause, matrices):
             readers.setdefault(name, set()).add(number)
-    domain = domains([(clause, one.pack.matrices) for one in rest for clause in one.unknown], asked)
+    domain = domains([(clause, remainder.pack.matrices) for remainder in rest for clause in remainder.unknown], asked)
     search = Search(unknown, domain, look, lambda slot: frozenset(readers.get(slot[0], ())), may_be_open)
     # A probe's cost grows with the number of items, so scale the limit to bound the total work.
-    items = sum(len(one.items) for one in asked.listings.values())
+    items = sum(len(listing.items) for listing in asked.listings.values())
     search.tests_at_most = max(TESTS_MIN, search.tests_at_most * ITEMS_FREE // max(items, ITEMS_FREE))
     return search
 
@@ -143,10 +145,10 @@ def _left_open(rest: Sequence[_Remainder], runs: Sequence[Sequence[Outcomes]], b
     """Return the clauses whose two readings differ, of those that could leave less than the lenient reading of all."""
     return tuple(
         clause.id
-        for one, parts in zip(rest, runs, strict=True)
+        for remainder, parts in zip(rest, runs, strict=True)
         if len(parts) > 1
-        for clause, code, other in zip(one.parts[1].pack.clauses, parts[-2].outcomes, parts[-1].outcomes, strict=True)
-        if code != other and (best is None or one.pack.tier(clause.caps or "").level < best[0].level)
+        for clause, code, other in zip(remainder.parts[1].pack.clauses, parts[-2].outcomes, parts[-1].outcomes, strict=True)
+        if code != other and (best is None or remainder.pack.tier(clause.caps or "").level < best[0].level)
     )
 
 

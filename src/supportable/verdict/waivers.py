@@ -26,8 +26,8 @@ class WaiverStatus(NamedTuple):
 def status_of(waivers: Iterable[Waiver], packs: Sequence[Pack], deployment: str, question: Question) -> tuple[WaiverStatus, ...]:
     """Return the status of each waiver for the deployment with this name."""
     known = {clause.id: (pack, clause) for pack in packs for clause in pack.clauses}
-    set_aside = dict(one for pack in packs for one in pack.set_aside)
-    return tuple(_status(one, known.get(one.clause), set_aside.get(one.clause), deployment, question) for one in waivers)
+    set_aside = dict(entry for pack in packs for entry in pack.set_aside)
+    return tuple(_status(waiver, known.get(waiver.clause), set_aside.get(waiver.clause), deployment, question) for waiver in waivers)
 
 
 def _status(waiver: Waiver, found: tuple[Pack, Clause] | None, set_aside: str | None, deployment: str, question: Question) -> WaiverStatus:
@@ -62,7 +62,7 @@ def _not_counting(waiver: Waiver, found: tuple[Pack, Clause] | None, deployment:
 def waive(compiled: Compiled, standings: Iterable[WaiverStatus]) -> Compiled:
     """Return the pack with each validly waived clause capped no lower than its waiver's tier."""
     pack = compiled.pack
-    granted = {one.waiver.clause: one.waiver.leaves or pack.tiers[0].id for one in standings if one.counts}
+    granted = {status.waiver.clause: status.waiver.leaves or pack.tiers[0].id for status in standings if status.counts}
     if not granted or not any(clause.id in granted for clause in pack.clauses):
         return compiled
     changed = pack._replace(clauses=tuple(_leaving(clause, granted.get(clause.id), pack) for clause in pack.clauses))

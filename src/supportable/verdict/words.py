@@ -74,18 +74,18 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
     if (finding.outcome != "false" and not if_it_applies) or finding.error:
         return ()
     asked = finding.clause, finding.pack.matrices, finding.explainer.deployment
-    told = [(f"row {one.row} of the table {one.matrix} ended on {one.until}", one.item) for one in endings(*asked)]
-    told += [] if if_it_applies else [(_near(one), one.item) for one in near_rows(*asked)]
+    told = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*asked)]
+    told += [] if if_it_applies else [(_near(row), row.item) for row in near_rows(*asked)]
     items: dict[str, list[str]] = {}
     for text, item in told:
         items.setdefault(text, []).extend([item] if item is not None else [])
     return tuple(text + (f" ({', '.join(map(printable, names))})" if names else "") for text, names in items.items())
 
 
-def _near(one: NearRow) -> str:
+def _near(near_row: NearRow) -> str:
     """Describe the cell in which a nearly matching row differs."""
-    (asked,) = condition_lines(one.cell)
-    return f"closest match: row {one.row} of the table {one.matrix} requires that {asked}; it is {shown(one.fact)}"
+    (asked,) = condition_lines(near_row.cell)
+    return f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {asked}; it is {shown(near_row.fact)}"
 
 
 class Duty(NamedTuple):
@@ -165,7 +165,7 @@ def waiver_needed(standing: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
     """Describe a waiver's status: valid and needed, not needed, or why it is not valid."""
     if not standing.counts:
         return f"does not count: {standing.why}"
-    codes = [one.outcome for verdict in verdicts for one in verdict.findings if one.clause.id == standing.waiver.clause]
+    codes = [finding.outcome for verdict in verdicts for finding in verdict.findings if finding.clause.id == standing.waiver.clause]
     needed = any(code in ("false", "unknown") for code in codes)
     return "counts" if needed else "not needed now: the rule is met or does not apply"
 
@@ -182,8 +182,8 @@ class Tally(NamedTuple):
 def tally(verdict: Verdict) -> Tally:
     """Count the findings by outcome."""
     outcomes = [finding.outcome for finding in verdict.opened_findings]
-    told = Tally(*(outcomes.count(one) for one in ("true", "false", "unknown", "not-applicable")))
-    return told._replace(not_applicable=told.not_applicable + sum(one.clauses for one in verdict.skipped_packs))
+    told = Tally(*(outcomes.count(outcome) for outcome in ("true", "false", "unknown", "not-applicable")))
+    return told._replace(not_applicable=told.not_applicable + sum(pack.clauses for pack in verdict.skipped_packs))
 
 
 def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
@@ -194,12 +194,12 @@ def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
         for finding in verdict.opened_findings:
             if finding.clause.kind == "include" and finding.outcome in ("true", "unknown"):
                 rows += [
-                    (one, f"mentioned by {finding.clause.citation.document}, not included here")
-                    for one in finding.clause.documents
-                    if one not in judged
+                    (document, f"mentioned by {finding.clause.citation.document}, not included here")
+                    for document in finding.clause.documents
+                    if document not in judged
                 ]
     rows += [
-        (one.source.file, f"`{one.field}` was read, but the file does not say which of the machines it describes")
-        for one in judgement.deployment.unattributed
+        (observation.source.file, f"`{observation.field}` was read, but the file does not say which of the machines it describes")
+        for observation in judgement.deployment.unattributed
     ]
     return list(dict.fromkeys(rows))
