@@ -6,6 +6,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from supportable.answer.parts import Answer
+
 
 def headline_faults(answer: Mapping[str, Any]) -> list[str]:
     """Return how an answer breaks the rule: one "if" or "unless", one condition in the headline, and all others below it."""
@@ -14,3 +16,8 @@ def headline_faults(answer: Mapping[str, Any]) -> list[str]:
     faults = [f"more than one conditional: {headline}"] if len(re.findall(r"(?i)\b(?:if|unless)\b", headline)) > 1 else []
     faults += [f"a second condition in the headline: {text}" for text in conditions[1:] if text in headline and text not in conditions[0]]
     return faults + [f"a condition is not shown: {text}" for text in conditions if text not in headline and text not in below]
+
+
+def summary_of(answer: Answer) -> str:
+    """Return the headline together with the lines directly below it."""
+    return "\n".join((answer.headline, *answer.details))

@@ -51,7 +51,7 @@ def test_every_way_in_comes_to_the_same_answer(advisor, tmp_path):
     }
 
 
-def test_names_of_files_stand_in_the_facts_as_they_were_given():
+def test_sources_keep_file_names_as_given():
     """No folder of the machine gets into a source, and the name of the deployment is the given one."""
     conf = b"totem {\n  version: 2\n  cluster_name: db\n}\nnodelist {\n  node {\n    name: a\n    ring0_addr: a\n  }\n}\n"
 
@@ -88,7 +88,7 @@ def test_what_is_not_known_is_never_none():
 
 
 def test_questions_lead_to_an_answer_and_never_come_back(advisor):
-    """Nothing known at first; each question is new, takes a choice or any name, and "nobody knows" ends it."""
+    """Nothing known at first; each question is new, takes a choice or any name, and "don't know" ends it."""
     answers: dict[str, object] = {}
     said = {
         "workload.product": "another application",
@@ -110,7 +110,7 @@ def test_questions_lead_to_an_answer_and_never_come_back(advisor):
     assert advisor.check(kept, as_of=DAY).answer.headline == advice.answer.headline
 
 
-def test_what_was_taken_for_ordinary_can_be_corrected(advisor):
+def test_an_assumption_can_be_corrected(advisor):
     """An answer to any field counts in place of what was supposed, and of what the words say."""
     supposed = advisor.ask("RHEL 9 HA cluster", as_of=DAY)
     corrected = advisor.ask("RHEL 9 HA cluster", answers={"cluster.fencing_enabled": False}, as_of=DAY)
@@ -120,12 +120,12 @@ def test_what_was_taken_for_ordinary_can_be_corrected(advisor):
     assert corrected.answer.status == "not-supported" and other.answer.involved == ("suse",)
 
 
-def test_an_answer_that_nobody_understands_says_what_can_be_answered(advisor):
+def test_an_unrecognised_answer_lists_the_choices(advisor):
     """The error has the choices as its hint."""
     question = advisor.check({}, as_of=DAY).question
     assert question is not None
 
-    with pytest.raises(SupportableError, match="not understood") as caught:
+    with pytest.raises(SupportableError, match="not recognised") as caught:
         question.read("blue")
 
     assert "SQL Server" in str(caught.value.hint)
@@ -143,7 +143,7 @@ def test_threads_get_what_one_gets(advisor):
         assert list(threads.map(ask, asked * 2)) == alone * 2
 
 
-def test_the_programs_of_the_page_run_as_they_stand(capsys, monkeypatch):
+def test_the_programs_of_the_page_run_as_written(capsys, monkeypatch):
     """`docs/library.md` begins with ten lines that print an answer and its fix; the second program asks back until nothing is left."""
     first, second = re.findall(r"(?ms)^```python\n(.*?)^```$", PAGE.read_text())
     names: dict[str, object] = {}

@@ -1,4 +1,4 @@
-"""Systems that the answer is tried on: ordinary ones, and facts that people add to them."""
+"""Test systems for the answer: typical ones, and facts to add to them."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ ADDED = {
     "nodes.os.minor_release": (4, 0), "workload.cumulative_update": (0, 15), "cluster.witness.on_dfs": (True, False),
     "cluster.links": (1, 2), "nodes.os.server_core": (True, False), "nodes.live_migration": (True, False),
 }  # fmt: skip
-"""Facts that people add, each with an ordinary and another value."""
+"""Facts that people add, each with its default and another value."""
 
 Facts = dict[str, object]
 

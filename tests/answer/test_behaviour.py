@@ -6,6 +6,7 @@ from functools import cache
 
 import pytest
 
+from headline_rule import summary_of
 from supportable import Advisor
 from supportable.authoring.work_lists import load_systems
 from supportable.evidence.plain_values import with_answers
@@ -132,12 +133,12 @@ def test_on_a_system_past_its_end_only_a_product_in_support_keeps_limited_suppor
     assert ask(system).status == status
 
 
-def test_no_rule_of_an_application_that_nobody_named_is_cited():
+def test_no_rule_of_an_unstated_application_is_cited():
     """Exchange has a milder rule on disk witnesses than Storage Spaces Direct has."""
     found = answer({**WINDOWS, "cluster": {"service": "WSFC", "storage_spaces_direct": True, "witness": {"kind": "disk"}}})
 
     assert (found.status, found.findings) == ("open", ())
-    assert "The witness is a disk, and the cluster uses Storage Spaces Direct" in found.headline
+    assert "The witness is a disk, and the cluster uses Storage Spaces Direct" in found.details[0]
 
 
 def test_servers_of_two_releases_are_not_judged_as_one(shared):
@@ -171,7 +172,7 @@ def test_fencing_that_is_on_is_no_condition():
     assert "every node can be fenced" in found.conditions and "fencing is on" not in found.conditions
 
 
-def test_no_date_comes_from_a_release_that_nobody_named():
+def test_no_date_comes_from_an_unstated_release():
     """vSphere 8 ends before Windows Server 2022."""
     assert answer({**WINDOWS, "hypervisor": "vSphere 8"}).until == "2027-10-11"
     assert answer({**WINDOWS, "hypervisor": "VMware"}).until == "2031-10-14"
@@ -256,7 +257,7 @@ def test_without_a_life_cycle_only_known_releases_are_supported(around, key, nam
     found = {version: answer({**WINDOWS, **around, key: f"{name} {version}"}) for version in (*real, *invented)}
 
     assert [version for version, result in found.items() if result.status == "supported"] == real
-    assert all(found[version].status == "not-covered" and "The newest one known" in found[version].headline for version in invented)
+    assert all(found[version].status == "not-covered" and "The latest known release" in found[version].headline for version in invented)
 
 
 @pytest.mark.parametrize(
@@ -279,7 +280,7 @@ def test_a_release_that_no_life_cycle_knows_is_not_covered(facts):
 @pytest.mark.parametrize(
     ("system", "status", "words"),
     [
-        ("Proxmox VE 9.0", "supported", "only the release and the stated features were checked"),
+        ("Proxmox VE 9.0", "supported", "only the release and the stated features of the hosts were checked"),
         ("Proxmox VE 7.4", "not-supported", "ended on 31 July 2024"),
         ("Proxmox VE", "open", "Which version"),
         ("VMware ESXi 8.0 U3", "supported", "Broadcom"),
@@ -296,7 +297,7 @@ def test_a_hypervisor_that_is_named_as_the_operating_system_means_its_hosts(syst
     """Hosts have no guest system and no application to ask for."""
     found = answer({"os": system, "nodes": NODES})
 
-    assert found.status == status and words in found.headline
+    assert found.status == status and words in summary_of(found)
     assert {field for assumed in found.assumed for field in assumed.fields} <= {"cluster.geographically_dispersed"}
 
 
@@ -311,7 +312,7 @@ def test_hosts_of_ahv_go_by_aos_and_hyper_v_server_by_its_windows():
     assert answer({"os": "Nutanix AHV", **each(nutanix_aos_version="5.20")}).status == "not-supported"
 
 
-@pytest.mark.parametrize(("bought", "words"), [({}, "that SLES for SAP includes"), ({"extended_support": "LTSS"}, "bought")])
+@pytest.mark.parametrize(("bought", "words"), [({}, "that SLES for SAP includes"), ({"extended_support": "LTSS"}, "purchased")])
 def test_what_an_edition_includes_is_not_called_bought(bought, words):
     """SLES for SAP includes three more years for SP6."""
     nodes = [{"name": name, "os": {"release": "SLES for SAP 15 SP6", **bought}} for name in NODES]

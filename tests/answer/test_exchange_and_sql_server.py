@@ -6,6 +6,7 @@ import re
 
 import pytest
 
+from headline_rule import summary_of
 from shipped import shipped_packs
 from supportable import Advisor
 
@@ -167,7 +168,7 @@ def test_an_older_neighbour_needs_the_update_of_the_day(day, status):
     ],
 )
 def test_a_distribution_counts_from_the_day_of_its_update(year, system, last_without, first_with):
-    """Current updates are taken for ordinary only where the one that is needed had come out."""
+    """Updates are assumed to be current only where the one that is needed had come out."""
     before, then = (answer(f"sql-server-{year}", system, day=day) for day in (last_without, first_with))
 
     assert (failed(before), then.status) == ({"kb5122767.released"}, "supported")
@@ -182,7 +183,7 @@ def group(system, service, releases, **workload):
 
 @pytest.mark.parametrize("nodes", [2, 5, 8])
 def test_each_replica_has_a_node_of_its_own(nodes):
-    """As many replicas as nodes are a yes, and one more is a no."""
+    """As many replicas as nodes are supported, and one more is not."""
     found = [group("Windows Server 2022", "mscs", [2022] * nodes, replicas=count).status for count in (nodes, nodes + 1)]
 
     assert found == ["supported", "not-supported"]
@@ -194,11 +195,11 @@ def test_replicas_of_two_releases_are_not_supported(system, service):
     assert group(system, service, [2019, 2022, 2022]).status == "not-supported"
 
 
-def test_a_question_about_sles_is_told_where_sql_server_runs():
+def test_a_question_about_sles_shows_where_sql_server_runs():
     """Nobody means SLES 16, which no release has; the service packs that the table names stand in the answer, or in what was looked for."""
     any_release, newest = (ADVISOR.ask(f"SQL 2022 AG on {system}", as_of=DAY, known=DAY).answer for system in ("SLES", "SLES 15 SP7"))
 
-    assert "SP1 to SP4" in any_release.headline
+    assert "SP1 to SP4" in summary_of(any_release)
     assert any("ends with SP4" in text for text in newest.looked_for)
 
 
@@ -323,7 +324,7 @@ def test_what_a_page_decides_is_decided(facts, node, status):
     assert checked(facts, node, 3).status == status
 
 
-def test_nodes_in_a_workgroup_stand_beside_no_members_of_a_domain():
+def test_workgroup_nodes_do_not_mix_with_domain_members():
     """The later page rules the mix out, and the answer names the earlier one that allows it; in words it is the same."""
     nodes = [{"name": role, "domain_role": role, **WINDOWS} for role in ("member-server", "stand-alone-server")]
     mixed = ADVISOR.check({**GROUP, "nodes": nodes}, as_of=DAY, known=DAY).answer
@@ -383,5 +384,5 @@ def test_an_end_was_known_when_it_came(release, day):
 
 
 def test_coexistence_tells_that_the_older_release_has_ended():
-    """A yes for two releases in one organisation says that one of them is out of support."""
-    assert "ended on 14 October 2025" in ADVISOR.ask("Can Exchange SE coexist with Exchange 2019 CU15?", as_of=DAY).answer.headline
+    """A supported answer for two releases in one organisation says that one of them is out of support."""
+    assert "ended on 14 October 2025" in summary_of(ADVISOR.ask("Can Exchange SE coexist with Exchange 2019 CU15?", as_of=DAY).answer)

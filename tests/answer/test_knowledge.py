@@ -45,8 +45,8 @@ NEWEST = [
 
 @pytest.mark.parametrize("node", [{}, {"cloud": "azure"}], ids=["physical", "azure"])
 @pytest.mark.parametrize(("system", "workload"), NEWEST)
-def test_what_is_ordinary_breaks_no_clause_for_the_newest_release(system, workload, node):
-    """No ordinary value has to be withdrawn, and nothing is wrong but what was stated: hosts of Hyper-V in virtual machines."""
+def test_defaults_break_no_clause_for_the_newest_release(system, workload, node):
+    """No default has to be withdrawn, and nothing is wrong but what was stated: hosts of Hyper-V in virtual machines."""
     # Under Pacemaker an availability group needs a third server.
     found = advice(system, workload, node=node, nodes=3 if workload and system.startswith("RHEL") else 2)
     nested = ["nested-virtualization.hosts-of-clusters"] if node and workload == {"product": "hyper-v"} else []
@@ -75,7 +75,7 @@ def test_what_has_ended_is_not_supported_by_what_was_known_earlier(system, workl
 @pytest.mark.parametrize(
     ("system", "workload"), [("Windows Server 2019", sql_server(2016)), ("RHEL 7.9", None), ("SLES 15 SP5", None), ("Ubuntu 20.04", None)]
 )
-def test_for_whom_support_lasts_longer_stands_in_the_answer(system, workload):
+def test_extended_support_offers_are_in_the_headline(system, workload):
     """What is sold after an end is named in the headline, not in a note that nobody reads."""
     assert "unless you bought" in advice(system, workload).answer.headline
 
@@ -214,7 +214,7 @@ def test_azure_local_outside_its_catalogue_is_no_yes():
 
 
 @pytest.mark.parametrize(("product", "releases"), [("postgresql", ("16", "17")), ("mariadb", ("10.11", "11.4"))])
-def test_different_releases_of_a_database_are_no_yes_from_silence(product, releases):
+def test_different_releases_of_a_database_are_never_supported_from_silence(product, releases):
     """Where no clause compares the nodes' releases, the answer names that question."""
     nodes = [{"name": release, "os": "RHEL 9", "workload_release": f"{product}-{release}"} for release in releases]
     facts = {"workload": {"product": product, "release": f"{product}-{releases[0]}"}, "cluster": {"service": "pacemaker"}, "nodes": nodes}

@@ -78,8 +78,8 @@ def test_an_issuer_that_is_not_involved_changes_nothing(answer, facts):
 
 @settings(max_examples=40)
 @given(facts=systems())
-def test_a_fact_that_somebody_gave_is_never_assumed(answer, facts):
-    """No field that every node has a fact about stands in `assumed`."""
+def test_a_stated_fact_is_never_assumed(answer, facts):
+    """No field that every node has a fact about is listed in `assumed`."""
     found, _ = answer(facts)
 
     assert not {name for entry in found.assumed for name in entry.fields} & set(facts)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from headline_rule import summary_of
 from supportable import Advisor
 from supportable.answer.make import answer_of
 from supportable.checking import check
@@ -28,7 +29,7 @@ def checked(tmp_path):
     [(13, "", "supported"), (14, "", "open"), (14, "false", "limited"), (31, "true", "supported"), (32, "true", "limited")],
 )
 def test_a_large_scale_out_needs_standby_nodes(checked, nodes, standby, status):
-    """Beyond twelve nodes of SAP HANA and a majority maker, SUSE's answer hangs on standby nodes."""
+    """Beyond twelve nodes of SAP HANA and a majority maker, SUSE's answer depends on standby nodes."""
     workload = "topology: scale-out-system-replication" + (f", hana_standby_nodes: {standby}" if standby else "")
 
     assert checked("SLES 15 SP7", nodes=nodes, workload=workload).status == status
@@ -36,7 +37,7 @@ def test_a_large_scale_out_needs_standby_nodes(checked, nodes, standby, status):
 
 @pytest.mark.parametrize("system", ["RHEL 8.10", "RHEL 9.6", "RHEL 10.0", "SLES 15 SP7"])
 def test_two_nodes_without_a_disk_need_a_tie_breaker(checked, system):
-    """SBD without a disk on two nodes is a yes only with a third vote, which is asked for."""
+    """SBD without a disk on two nodes is supported only with a third vote, which is asked for."""
     diskless = ", sbd: true, sbd_devices: 0, watchdog_fencing: true"
 
     assert checked(system, cluster=diskless).status == "open"
@@ -48,7 +49,7 @@ def test_two_nodes_without_a_disk_need_a_tie_breaker(checked, system):
 
 @pytest.mark.parametrize("name", ["Fedora", "openSUSE", "Amazon Linux"])
 def test_another_system_is_not_covered(checked, tmp_path, name):
-    """Who names a system that no policy speaks of is told so, and not asked for it again: in a file, in evidence and in words."""
+    """A system that no policy covers is reported as such, and not asked for again: in a file, in evidence and in words."""
     (tmp_path / "host.txt").write_text(f"Static hostname: n1\nOperating System: {name} 9\n")
     read = answer_of(check([tmp_path / "host.txt"], as_of=DAY, known=DAY, cache=tmp_path.parent))
 
@@ -74,7 +75,7 @@ def test_a_minor_release_has_days_of_its_own(release, day, status, said):
     answer = ADVISOR.ask(f"Is {release} still supported?", as_of=day).answer
 
     assert answer.status == status
-    assert said in answer.headline
+    assert said in summary_of(answer)
 
 
 @pytest.mark.parametrize("system", ["rhel-9, minor_release: 6", "sles-15, service_pack: 7", "sles-16, service_pack: 0"])
@@ -188,11 +189,11 @@ def test_rac_is_not_asked_for_its_cluster_software():
 @pytest.mark.parametrize(
     ("system", "ended"), [("RHEL 9.3", True), ("RHEL 9.4", True), ("RHEL 9.4 for SAP", False), ("RHEL 8.10", False), ("RHEL 9", False)]
 )
-def test_a_yes_says_that_the_fixes_of_the_minor_release_ended(checked, system, ended):
+def test_a_supported_answer_says_that_the_fixes_of_the_minor_release_ended(checked, system, ended):
     """A cluster is judged by its major release, and hears of its minor one."""
     answer = checked(system)
 
-    assert (answer.status, f"fixes for {system[:8]} ended" in answer.headline) == ("supported", ended)
+    assert (answer.status, f"fixes for {system[:8]} ended" in summary_of(answer).replace("Fixes", "fixes")) == ("supported", ended)
 
 
 def test_a_community_system_is_judged_by_its_own_life_cycle(checked):

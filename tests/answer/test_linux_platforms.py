@@ -19,7 +19,7 @@ def answer(node, *, cluster=None, workload=None, day=DAY):
 
 @pytest.mark.parametrize("workload", [{"product": "sap-hana"}, {"release": "sap-hana-2.0"}])
 def test_hana_has_a_list_of_platforms_of_its_own(workload):
-    """Where SUSE supports its guests, SAP HANA gets a yes only on what SAP is known to have certified."""
+    """Where SUSE supports its guests, SAP HANA is supported only on what SAP is known to have certified."""
 
     def status(**platform):
         return answer({"os": "SLES 15 SP7", **platform}, workload=workload).status
@@ -33,7 +33,7 @@ def test_hana_has_a_list_of_platforms_of_its_own(workload):
 
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_sbd_needs_a_watchdog_and_qnetd_a_machine_of_its_own(system):
-    """Who says nothing of them gets a yes; who has no watchdog, or on SLES has QNetd on a node, does not."""
+    """Leaving them unstated is supported; having no watchdog, or QNetd on a SLES node, is not."""
     assert answer({"os": system}, cluster={"sbd": True, "quorum_devices": 1}).status == "supported"
     # Red Hat's article on watchdogs names RHEL 6 to 9.
     without = "not-covered" if system == "RHEL 10" else "limited"

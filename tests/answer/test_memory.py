@@ -27,7 +27,7 @@ def drawn_row(drawn: random.Random) -> dict:
     return row | drawn.choice([{}, {"cluster.validation": "passed"}, {"cluster.geographically_dispersed": True}])
 
 
-def test_an_answer_among_many_lacks_only_what_is_fine_and_notes_on_documents():
+def test_an_answer_among_many_lacks_only_passed_checks_and_notes_on_documents():
     """Whatever was answered before with the same memory, the brief answer is that of `check`."""
     packs, memory, drawn = prepare(shipped_packs(), as_of=DAY, known=DAY), Memory(), random.Random(1)
     statuses = set()

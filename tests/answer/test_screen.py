@@ -1,4 +1,4 @@
-"""What the answer says beside its status: of evidence that names no machine, of hints, of ends, and at its foot."""
+"""The parts of an answer besides its status: unattributed evidence, hints, end-of-support dates and the footer."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_the_foot_says_what_was_left_and_where_to_read_on(advisor):
 
 
 def test_a_hint_names_no_command_whose_output_was_given():
-    """Nobody is sent to fetch what they brought."""
+    """Users are not asked to collect output that they already provided."""
     assert "cibadmin" in how_to_find("cluster.watchdog_fencing", Deployment("a"))
     assert "cibadmin" not in how_to_find("cluster.watchdog_fencing", Deployment("a"), read_by={"pacemaker-cib"})
 
@@ -62,14 +62,14 @@ def test_a_question_that_waits_for_a_fact_is_open(advisor):
     assert (answer.status, answer.questions[0].fields) == ("open", ("nodes.hypervisor",))
 
 
-def test_an_end_names_only_a_release_that_somebody_gave(advisor):
+def test_an_end_of_support_names_only_a_stated_release(advisor):
     """A version that stands in for an unknown one is never shown as the user's."""
     assert advisor.check(windows("2022", hypervisor="vSphere 8"), **DAY).answer.ends == "VMware vSphere 8 reaches end of support"
     assert "vSphere" not in advisor.check(windows("2022", hypervisor="vmware"), **DAY).answer.ends
 
 
 def test_what_is_unusual_on_the_system_of_the_nodes_needs_a_document(advisor):
-    """A fact of the whole cluster is held against what is ordinary for its nodes."""
+    """A fact of the whole cluster is compared with the defaults for its nodes."""
     nodes = [{"name": name, "os": "SLES 15 SP7"} for name in "ab"]
     cluster = {"service": "pacemaker", "geographically_dispersed": True, "round_trip_ms": 40}
 
@@ -77,7 +77,7 @@ def test_what_is_unusual_on_the_system_of_the_nodes_needs_a_document(advisor):
 
 
 def test_words_count_however_their_deployment_is_checked(advisor):
-    """A deployment made from a question is not supported past words that nobody understood."""
+    """A deployment made from a question is not supported if any word was not recognised."""
     words = "RHEL 9 Pacemaker with frobnicated disks"
 
     assert advisor.check(deployment_of_words(words), **DAY).answer.status == advisor.ask(words, **DAY).answer.status == "open"

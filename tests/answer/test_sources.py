@@ -58,7 +58,7 @@ def test_a_contradiction_is_shown_with_both_pages_and_the_rule_that_chose(form):
         ("Exchange SE DAG on Windows Server 2025", False),
     ],
 )
-def test_a_contradiction_is_shown_only_where_the_answer_hangs_on_it(words, disputed):
+def test_a_contradiction_is_shown_only_where_it_affects_the_answer(words, disputed):
     """For a yes as for a no; an older revision of the same page is none."""
     assert bool(ADVISOR.ask(words, **DAY).answer.contradictions) == disputed
 
@@ -77,7 +77,7 @@ def test_a_mistake_in_the_upkeep_of_a_pack_stops_no_answer(tmp_path):
     assert Advisor(packs=[own]).ask("Patroni with PostgreSQL 17", **DAY).answer.status == "supported"
 
 
-def test_what_was_stated_is_not_called_ordinary():
+def test_a_stated_fact_is_not_listed_as_an_assumption():
     """Domain controllers are not taken for member servers in the line below the finding."""
     taken = [assumption.text for assumption in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in assumption.text]
 

@@ -8,6 +8,7 @@ from itertools import combinations
 import pytest
 
 from answer.systems import DAY, SYSTEMS, deployment
+from headline_rule import summary_of
 from shipped import shipped_packs
 from supportable.answer.make import answer_of
 from supportable.policy.load import prepare
@@ -49,7 +50,7 @@ def test_what_fails_with_every_release_needs_none_to_be_named(system, fault):
 
 
 @pytest.mark.parametrize("system", ["exchange-se", "sql-2022", "windows"])
-def test_a_release_that_nobody_named_is_no_fault(system):
+def test_an_unstated_release_is_not_a_problem(system):
     """That some releases have ended, or do not go together, makes no finding where none was named."""
     assert [facts for facts in with_fewer_names(system) if answer(facts).findings] == []
 
@@ -60,7 +61,7 @@ def test_a_fault_for_most_applications_asks_which_one_runs():
     found = answer(SYSTEMS["windows"] | fault)
 
     assert (found.status, [question.fields for question in found.questions]) == ("open", [("workload.product",)])
-    assert answer(SYSTEMS["windows"] | fault | {"workload.product": "other"}).findings[0].text.rstrip(".") in found.headline
+    assert answer(SYSTEMS["windows"] | fault | {"workload.product": "other"}).findings[0].text.rstrip(".") in found.details[0]
 
 
 @pytest.mark.parametrize(
@@ -77,7 +78,7 @@ def test_nothing_is_supported_before_its_life_cycle_begins(facts, before, first)
     assert "had not begun yet" not in " ".join(answer(facts, first).not_covered)
 
 
-def test_nothing_is_in_order_while_a_clause_on_it_waits():
+def test_no_check_passes_while_a_clause_on_it_is_undecided():
     """A hypervisor is not listed as supported below the question whether it is validated."""
     found = answer(SYSTEMS["sql-2022"] | {"nodes.hypervisor": "proxmox-ve"})
 
@@ -85,12 +86,13 @@ def test_nothing_is_in_order_while_a_clause_on_it_waits():
     assert [check.text for check in found.fine if "Proxmox" in check.text] == []
 
 
-def test_a_yes_by_what_was_bought_says_so():
+def test_support_through_a_purchase_names_the_offer():
     """The headline of a release that lives on an offer names the offer, and what it gives where a document says that."""
     bought = {"workload.release": "sql-server-2016", "workload.service_pack": 3, "workload.extended_support": "extended-security-updates"}
     found = answer(SYSTEMS["sql-2022"] | bought | {"nodes.os.release": "windows-server-2019"})
 
-    assert found.headline.startswith("Supported by Microsoft only through Extended Security Updates (critical security updates")
+    assert found.headline.startswith("Supported by Microsoft only through Extended Security Updates")
+    assert found.notes[0].startswith("Extended Security Updates: critical security updates")
 
 
 @pytest.mark.parametrize(
@@ -100,9 +102,9 @@ def test_a_yes_by_what_was_bought_says_so():
         (SYSTEMS["rhel"] | {"nodes.os.minor_release": 3}, "fixes for RHEL 9.3 ended"),
     ],
 )
-def test_what_no_fact_can_change_is_said_and_not_assumed(facts, said):
-    """A yes names an update that was only announced and a minor release without fixes; each assumption is of a field."""
+def test_a_caveat_is_shown_and_is_not_an_assumption(facts, said):
+    """A supported answer names an update that was only announced and a minor release without fixes; each assumption is of a field."""
     found = answer(facts)
 
-    assert found.status == "supported" and said in found.headline
+    assert found.status == "supported" and said.lower() in summary_of(found).lower()
     assert all(assumption.fields for assumption in found.assumed)

@@ -63,7 +63,7 @@ def test_a_practice_that_a_field_holds_is_a_cited_no(clause, workload, cluster, 
         ({"product": "other"}, {"service": "lifekeeper", "version": "9.9.0"}, [RHEL] * 2),
     ],
 )
-def test_an_ordinary_cluster_waits_for_nothing(workload, cluster, nodes):
+def test_a_typical_cluster_lacks_no_facts(workload, cluster, nodes):
     """A physical node is asked for no setting of a virtual machine, and a version counts as the product prints it."""
     assert answer(workload, cluster, nodes).status == "supported"
 

@@ -86,8 +86,8 @@ def test_no_fault_of_a_release_passes_on_the_next():
 
 
 @pytest.mark.parametrize("release", [family[-1] for family in RELEASES])
-def test_no_ordinary_value_breaks_a_clause_for_any_newest_release(release):
-    """On the newest release of each system no ordinary value has to be withdrawn."""
+def test_no_default_breaks_a_clause_for_any_newest_release(release):
+    """On the newest release of each system no default has to be withdrawn."""
     for *_, system in OF_SYSTEMS:
         found = advice({"release": system}, {"release": release}, nodes=3, service=service_of(system))
 
@@ -139,7 +139,7 @@ def test_no_sql_server_is_clustered_on_domain_controllers(release, topology):
         ("sles-15", "service_pack", 6, 7),
     ],
 )
-def test_nodes_of_two_minor_releases_are_no_yes(system, field, first, other):
+def test_nodes_of_two_minor_releases_are_never_supported(system, field, first, other):
     """A cluster that is supported on either minor release, and on a day when both are, is not on the two together."""
 
     def status(*minors):
@@ -176,7 +176,7 @@ def findings():
     return {release: answer(release, day=PAST).findings for family in (*RELEASES, *OF_SYSTEMS) for release in family}
 
 
-def test_no_end_becomes_a_yes_by_what_was_known_earlier(findings):
+def test_an_earlier_cut_off_never_makes_an_ended_release_supported(findings):
     """Of every product and system, a release that had ended on a day is not supported by what was known on that day."""
     ended = [release for release, found in findings.items() if any(" ended " in finding.text for finding in found)]
 
@@ -206,7 +206,7 @@ def test_no_hypervisor_is_taken_for_another():
 
 
 @pytest.mark.parametrize("release", ["2008-r2", "2012"])
-def test_no_instance_of_standard_edition_is_a_yes_on_three_nodes(release):
+def test_no_instance_of_standard_edition_is_supported_on_three_nodes(release):
     """Where nobody says which nodes may run it, two are supported and three are not known to be, whichever page was read."""
     workload = {**sql_server(release, "failover-cluster-instance"), "edition": "standard"}
     found = [advice("Windows Server 2012", workload, nodes=count, day="2014-06-01").answer.status for count in (2, 3)]

@@ -76,14 +76,14 @@ def test_a_guest_is_supported_no_longer_than_its_host():
 
 
 @pytest.mark.parametrize("release", ["2511", "2602", "2607", "2612"])
-def test_no_release_of_azure_local_gets_a_yes_after_its_six_months(release):
+def test_no_release_of_azure_local_is_supported_after_its_six_months(release):
     """A release is named for its month, and from the seventh month after it nothing says that it is supported."""
     year, month = divmod(2000 * 12 + int(release[:2]) * 12 + int(release[2:]) + 6, 12)
 
     assert ADVISOR.ask(f"Azure Local {release}", as_of=f"{year}-{month + 1:02}-01", known="2026-12-25").answer.status != "supported"
 
 
-def test_a_san_beside_the_pool_is_a_yes_that_says_its_condition():
+def test_a_san_beside_the_pool_is_supported_with_a_condition():
     """From Windows Server 2022 on a SAN may stand beside the pool, never in it, and where nobody said which, that is asked."""
     on_a_san = {"virtual": False, "data_storage": "iscsi"}
     beside, pooled = (answer({**POOL, **more}, on_a_san, release="windows-server-2022") for more in ({}, {"san_in_pool": True}))

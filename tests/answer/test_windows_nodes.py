@@ -88,7 +88,7 @@ def test_a_strict_verdict_waits_for_no_fact_that_cannot_be(release, cluster, nee
     ],
 )
 def test_what_is_not_covered_names_a_document(node, cluster, day):
-    """The reader is told which page is silent, or which was looked for."""
+    """The answer says which page is silent, or which was looked for."""
     found = check([node] * 2, cluster, day=day, product="hyper-v" if "workgroup" in cluster else "other").answer
 
     assert (found.status, bool(found.looked_for)) == ("not-covered", True)
@@ -104,5 +104,5 @@ def test_what_is_not_covered_names_a_document(node, cluster, day):
     ],
 )
 def test_words_tell_listed_parts_from_a_listed_whole(status, words):
-    """That parts are listed is a no only where the whole is said not to be, and never a yes."""
+    """That parts are listed is a no only where the whole is said not to be, and never supported."""
     assert ADVISOR.ask(f"Windows Server 2003 cluster, {words}", as_of=THEN, known=TODAY).answer.status == status

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from headline_rule import summary_of
 from supportable import Advisor
 from supportable.ask.reading import parse, stated_facts
 
@@ -38,7 +39,7 @@ def answer(words):
         ("Is SQL Server 2019 still supported?", "supported", "January 2030"),
         ("Is Windows Server 2019 in mainstream support?", "limited", "9 January 2024"),
         # A vendor.
-        ("Does Broadcom support a RHEL 9 cluster with physical RDMs on vSphere 8?", "supported", "Of the other vendors"),
+        ("Does Broadcom support a RHEL 9 cluster with physical RDMs on vSphere 8?", "supported", "Not covered by the other vendors"),
         ("Does Broadcom support a RHEL 9 cluster without fencing on vSphere 8?", "not-supported", "Red Hat"),
         # Times.
         ("Will SQL 2019 be supported in 2028?", "supported", "As of 31 December 2028"),
@@ -54,10 +55,10 @@ def answer(words):
     ],
 )
 def test_a_form_gets_its_verdict(words, status, said):
-    """The reply is a verdict, and its headline has the point."""
+    """The reply is a verdict, and the point is in its headline or directly below."""
     found = answer(words)
 
-    assert (found.kind, found.status) == ("verdict", status) and said in found.headline
+    assert (found.kind, found.status) == ("verdict", status) and said in summary_of(found)
 
 
 @pytest.mark.parametrize(
@@ -86,10 +87,10 @@ def test_a_form_gets_its_verdict(words, status, said):
     ],
 )
 def test_a_form_gets_the_answer_of_the_plain_question(words, plainly):
-    """Both are decided, with the same headline apart from what was not judged."""
+    """Both are decided, with the same headline."""
     found, plain = answer(words), answer(plainly)
 
-    assert found.headline.partition(". Not judged")[0] == plain.headline
+    assert found.headline == plain.headline
     assert found.kind == "verdict" and found.status not in ("open", "not-covered")
 
 

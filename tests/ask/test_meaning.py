@@ -120,7 +120,7 @@ def test_nodes_are_added_up(words, nodes):
 )
 def test_a_question_is_about_the_system_that_somebody_has_or_wants(words, plainly):
     """What is left behind, turned down or only talked of is not judged; the answer is that of the plain question, and decided."""
-    assert answer(words).headline.partition(". Not judged")[0] == answer(plainly).headline
+    assert answer(words).headline == answer(plainly).headline
     assert answer(words).status not in ("open", "not-covered")
 
 
@@ -149,9 +149,9 @@ def test_hearsay_never_turns_the_answer_around(words, plainly):
     ],
 )
 def test_the_vendor_who_is_asked_answers_where_only_another_is_silent(words, status):
-    """The silence of the other stays in the headline, and its no still counts."""
+    """The silence of the other is noted below the headline, and its no still counts."""
     assert answer(words).status == status
-    assert status == "not-supported" or "RHEL 9 supported as a guest on VMware vSphere 8?" in answer(words).headline
+    assert status == "not-supported" or "RHEL 9 supported as a guest on VMware vSphere 8?" in answer(words).details[-1]
 
 
 def test_a_word_that_only_begins_with_a_name_states_nothing():
@@ -159,9 +159,9 @@ def test_a_word_that_only_begins_with_a_name_states_nothing():
     assert "nodes.os.architecture" not in parse("Exchange SE with PowerShell", DAY).deployment.listing("nodes").items[0].values
 
 
-def test_a_yes_names_what_it_left_out():
+def test_a_supported_answer_names_what_was_not_checked():
     """The asker sees at once where the question was taken for another."""
-    assert answer("Can we move our RHEL 9 cluster from AWS to Azure?").headline.endswith("Not checked: `AWS`")
+    assert answer("Can we move our RHEL 9 cluster from AWS to Azure?").details[-1] == "Not checked: `AWS`."
 
 
 @pytest.mark.parametrize(
@@ -185,7 +185,7 @@ def test_a_yes_names_what_it_left_out():
     ],
 )
 def test_nothing_that_the_system_has_is_left_out(words):
-    """What stays beside the new, is only compared, or is done all the same keeps the answer from being a yes."""
+    """What stays beside the new, is only compared, or is done all the same keeps the answer from being "supported"."""
     assert answer(words).status != "supported"
 
 

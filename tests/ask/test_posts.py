@@ -1,4 +1,4 @@
-"""Questions as they stand in posts and mails: with slips, with a story around them, with several things asked at once."""
+"""Questions as they stand in posts and mails: with typos, with a story around them, with several things asked at once."""
 
 from __future__ import annotations
 
@@ -31,18 +31,18 @@ def answer(words, **more):
         "For **SQL01** and SQL02: {}",
     ],
 )
-def test_what_stands_around_a_question_does_not_change_its_answer(post, question, status):
+def test_the_text_around_a_question_does_not_change_its_answer(post, question, status):
     """Tags, addresses, names, a story and the system of today leave status and headline as they are."""
     found = answer(post.format(question))
 
-    assert (found.status, found.headline.partition(". Not judged")[0]) == (status, answer(question).headline)
+    assert (found.status, found.headline) == (status, answer(question).headline)
 
 
 def test_what_was_passed_over_or_corrected_is_shown():
     """Nothing is dropped or changed without a word."""
     found = answer("We have SQL Server 2014. Our bakery waits. Is SQL Sever 2022 suported on Windows Server 2025?")
 
-    assert found.status == "supported" and found.headline.endswith("Not checked: `SQL Server 2014`")
+    assert found.status == "supported" and found.details[-1] == "Not checked: `SQL Server 2014`."
     assert {"SQL Server 2014", "bakery", "Sever", "suported"} <= {part.words for part in found.understood}
 
 
@@ -70,7 +70,7 @@ def test_what_was_passed_over_or_corrected_is_shown():
     ids=lambda post: post[:60],
 )
 def test_no_yes_passes_over_what_the_question_is_about(post):
-    """What is pointed at, wished for, stated as a fact, to run beside it, or too far down to be read keeps the answer from being a yes."""
+    """What is pointed at, wished for, stated as a fact, to run beside it, or too far down to be read keeps the answer from being "supported"."""
     assert answer(post).status != "supported"
 
 
@@ -110,7 +110,7 @@ def test_an_answer_that_is_given_counts_for_every_member_of_a_list():
 )
 def test_a_question_for_a_limit_or_a_duty_is_one_for_what_would_break_it(words, plainly):
     """It is decided, and as its plain form is."""
-    assert answer(words).headline.partition(". Not judged")[0] == answer(plainly).headline
+    assert answer(words).headline == answer(plainly).headline
     assert answer(words).status != "open"
 
 
@@ -134,7 +134,7 @@ def test_a_question_that_names_no_platform_is_answered_for_the_usual_ones():
 
 
 def test_rules_on_groups_do_not_speak_for_releases_before_them():
-    """While both were in support, a group is a yes on SQL Server 2012 and not covered on 2008 R2."""
+    """While both were in support, a group is supported on SQL Server 2012 and not covered on 2008 R2."""
     words = "SQL Server {} SP3 Enterprise availability group on Windows Server 2012 R2"
     statuses = [ADVISOR.ask(words.format(release), as_of="2016-01-01").answer.status for release in ("2012", "2008 R2")]
 
@@ -155,7 +155,7 @@ def test_the_page_of_a_question_names_no_file(command):
     """Facts from words were seen in none."""
     page = command("ask", NO, "--as-of", DAY, "--format", "html").stdout
 
-    assert "What is wrong" in page and "Seen in" not in page
+    assert "<h2>Problems" in page and "Found in" not in page
 
 
 PARTS = f"{YES} or and , / . 2019 RHEL 9 Standard more than must same NEAR( * http:// İ Exchange SE cluster".split()

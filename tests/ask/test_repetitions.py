@@ -31,7 +31,7 @@ def answer(words):
         "Is a SQL Server 2022 Always On group on Windows Server 2022 supported?",
     ],
 )
-def test_repetitions_and_daily_life_leave_a_yes(words):
+def test_repetitions_and_everyday_words_keep_the_answer_supported(words):
     """A word that says again what was understood, a denial about the asker, a town and a word of daily life decide nothing."""
     assert answer(words).status == "supported"
 
@@ -71,13 +71,13 @@ def test_no_word_of_daily_life_denies_counts_or_compares():
         ("RHEL 7 cluster installed in March 2021", ""),
     ],
 )
-def test_the_day_of_a_question_may_stand_anywhere(words, day):
+def test_the_date_may_be_anywhere_in_a_question(words, day):
     """A time is that of the question before its verb and in a note, and not where it dates the system."""
     assert parse(words, DAY).day == day
 
 
 @pytest.mark.parametrize(
-    ("words", "matter"),
+    ("words", "problem"),
     [
         ("SQL 2019 FCI, node1 Win2019, node2 Win2022, long term", "different releases"),
         ("May a SLE HA cluster run for good with one node on 15 SP6 with LTSS and the other on 15 SP7?", "different service packs"),
@@ -88,9 +88,9 @@ def test_the_day_of_a_question_may_stand_anywhere(words, day):
         ("May a RHEL 9 cluster have nodes in Frankfurt and Dublin?", "several sites"),
     ],
 )
-def test_two_kinds_of_nodes_are_found_however_far_apart_they_are_told(words, matter):
+def test_two_kinds_of_nodes_are_found_however_far_apart_they_are_mentioned(words, problem):
     """Releases, updates, domains and towns that are told of some nodes and of the others are a difference between nodes."""
-    assert matter in answer(words).headline
+    assert problem in answer(words).headline
 
 
 @pytest.mark.parametrize(
@@ -135,7 +135,7 @@ def test_the_condition_of_a_topic_is_valid_json():
         "Will Exchange 2016 ever work with our new forest? We cannot go to Exchange SE on Windows Server 2022 yet.",
     ],
 )
-def test_a_yes_is_never_about_something_else(words):
+def test_a_supported_answer_is_never_about_something_else(words):
     """Not for a question about how, nor for the clients' system, nor for the release that the question does not ask about."""
     assert answer(words).status != "supported"
 

@@ -45,7 +45,7 @@ def test_public_questions_get_their_rule_and_never_the_opposite(shared):
 
     assert sum(any(rule.clause in post["rules"] for rule in answer.passages[:3]) for post, answer in answers) >= 27
     assert [post["id"] for post, answer in answers if answer.status in opposite[post["expect"]]] == []
-    asking = ("Which operating system", "understood")
+    asking = ("Which operating system", "recognised")
     assert [answer.headline for _, answer in answers if any(words in answer.headline for words in asking)] == []
 
 
@@ -123,7 +123,7 @@ def test_no_verdict_is_about_something_that_was_not_asked(words):
     ],
 )
 def test_a_story_fails_only_by_the_system_that_it_describes(told, status):
-    """A mention fails nothing, and a reply with rules is never a yes."""
+    """A mention fails nothing, and a reply with rules is never supported."""
     advice = ADVISOR.ask(STORY.format(told), **DAY)
 
     assert (advice.answer.kind, advice.answer.status) == ("rules", status)
@@ -153,7 +153,7 @@ def test_one_rule_asks_for_its_fact_and_is_then_judged(system, status):
     assert (judged.answer.status, judged.answer.only_rule, judged.question) == (status, rule, None)
 
 
-def test_a_statement_is_shown_and_never_becomes_a_yes():
+def test_a_statement_is_shown_and_never_counts_as_supported():
     """It has no condition, so it can only apply; also where the words alone would not find it."""
     advice = ADVISOR.ask("Exchange 2007 on Veritas Cluster Server", rule="kb810986.no-performance-information", **THEN)
 

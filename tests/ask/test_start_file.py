@@ -1,4 +1,4 @@
-"""The deployment file to start from: it reads back as what is known, and asks for what matters."""
+"""The deployment file to start from: it reads back as what is known, and asks the relevant questions."""
 
 from __future__ import annotations
 

@@ -6,6 +6,7 @@ import os
 
 import pytest
 
+from headline_rule import summary_of
 from shipped import shipped_packs
 from supportable import Advisor
 from supportable.ask.phrase_index import phrases_for
@@ -74,7 +75,7 @@ def test_small_talk_changes_nothing(words):
     assert (found.status, found.headline) == ("supported", alone.answer.headline)
 
 
-def test_words_stay_not_understood_in_what_is_kept_of_a_question():
+def test_unrecognised_words_are_noted_in_the_saved_file():
     """The deployment of a question is no yes either, and its file says what it leaves out."""
     advice = ADVISOR.check(deployment_of_words("RHEL 9 cluster with Frobnicator"), as_of=DAY, known=DAY)
 
@@ -97,7 +98,7 @@ def test_words_stay_not_understood_in_what_is_kept_of_a_question():
     ],
 )
 def test_the_headline_holds_what_was_asked_for(words, said):
-    """A condition, a limit, a day or the rule that waits stands in the first sentence."""
+    """A condition, a limit, a day or the rule that waits is in the headline."""
     assert said in answer(words).headline
 
 
@@ -123,11 +124,11 @@ def test_the_headline_holds_what_was_asked_for(words, said):
         "Install Exchange SE directly on the Hyper-V host",
     ],
 )
-def test_familiar_words_in_an_unfamiliar_place_are_no_yes(words):
+def test_familiar_words_in_an_unfamiliar_place_are_never_supported(words):
     """A denial, a place or a part of another kind of cluster is not passed over because each word of it is known."""
     assert answer(words).status != "supported"
 
 
 def test_a_system_without_a_release_is_understood():
     """The headline does not call the name of the series that was tried not understood."""
-    assert "understood" not in answer("SQL Server 2022 on Windows").headline
+    assert "recognised" not in summary_of(answer("SQL Server 2022 on Windows"))

@@ -55,7 +55,7 @@ def stated(text: str) -> dict[str, object]:
 
 @pytest.mark.parametrize("text", STATED)
 def test_a_sentence_states_what_a_person_would_read_in_it(text):
-    """Each fact of the sentence is there, and no word of it that matters is left over."""
+    """Each fact of the sentence is there, and no relevant word is left unrecognised."""
     found = stated(text)
 
     assert {name: found.get(name) for name in STATED[text]} == STATED[text]

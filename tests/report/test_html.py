@@ -82,12 +82,12 @@ def test_tables_have_headers_and_the_picture_has_words(judgement):
     assert ("html", {"lang": "en"}) in elements
 
 
-def test_the_answer_stands_first():
+def test_the_answer_comes_first():
     """One band an issuer, with its level and its own label, before any reason."""
     page = Page(html.render(several())).text
 
-    assert page.index("Other Vendor Supported Other Vendor says: “fully supported”") < page.index("Why")
-    assert page.index("Third Not known yet whether its rules apply") < page.index("Why")
+    assert page.index("Other Vendor Supported Other Vendor says: “fully supported”") < page.index("Reasons")
+    assert page.index("Third Not known yet whether its rules apply") < page.index("Reasons")
 
 
 def test_the_picture_shows_the_range():
@@ -112,7 +112,7 @@ def test_what_is_not_known_and_how_to_get_it():
 
 def test_contradictions_errors_and_the_lack_of_packs_are_shown():
     """A contradiction names the rule that chose, a clause that raised shows its error, and no pack is said to be no pack."""
-    assert "prevails by the rule “later document”: DOC2 is five years younger." in Page(html.render(contradicting())).text
+    assert "takes precedence (later document): DOC2 is five years younger." in Page(html.render(contradicting())).text
     assert "The clause could not be evaluated: KeyError: 'gone'" in Page(html.render(failing_clause())).text
     assert "No pack was asked." in Page(html.render(nothing_asked())).text
 

@@ -38,18 +38,18 @@ def test_the_same_judgement_gives_the_same_bytes(judgement):
 def test_the_sections_are_those_of_the_text_report(name):
     """Markdown has the sections of the text report in the same order, and what was checked at the end."""
     judgement = ALL[name]()
-    titles = ("Why", "Not checked", "Recommended", "Responsibilities", "Vendor notes", "Left out")
+    titles = ("Reasons", "Not checked", "Recommended", "Responsibilities", "Vendor notes", "Skipped")
     plain = [line for line in text.render(judgement).splitlines() if line in titles]
     found = re.findall(r"(?m)^## (.+)$", markdown.render(judgement))
 
     assert found == [*plain, "Checked"]
 
 
-def test_the_answer_stands_first():
+def test_the_answer_comes_first():
     """The table of answers comes before any reason, one row an issuer."""
     page = markdown.render(several())
 
-    assert page.index("| Vendor | **undecided: 1 rule to check** |") < page.index("## Why")
+    assert page.index("| Vendor | **undecided: 1 rule to check** |") < page.index("## Reasons")
     assert "| Other Vendor | **supported** | fully supported |" in page
 
 
@@ -62,7 +62,7 @@ def test_the_deciding_set_and_how_to_get_it_are_said():
     assert "to find out: `Get-CimInstance Win32_ComputerSystem | Export-Clixml` (DomainRole)" in page
 
 
-def test_nodes_with_the_same_value_stand_in_one_line():
+def test_nodes_with_the_same_value_share_one_line():
     """64 nodes with one role are one line that names all of them."""
     lines = [line for line in markdown.render(many_nodes()).splitlines() if "`nodes.domain_role` = `member-server`" in line]
 
@@ -75,7 +75,7 @@ def test_contradictions_name_both_clauses_and_the_rule():
     page = markdown.render(contradicting())
 
     assert "two documents disagree; `doc1.listed` says otherwise" in page
-    assert "`doc2.listed` prevails (later document): DOC2 is five years younger." in page
+    assert "`doc2.listed` takes precedence (later document): DOC2 is five years younger." in page
 
 
 def test_hostile_text_becomes_no_markup():

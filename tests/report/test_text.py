@@ -11,8 +11,8 @@ from supportable.facts.conditions import All, Present
 from supportable.report import html, markdown, text
 
 
-def test_what_does_not_hold_if_it_applies_is_told_with_its_facts():
-    """A clause of which only its applying is unknown is told as failing then, the lowest level first; one that always fails is not."""
+def test_a_rule_that_would_fail_is_shown_with_its_facts():
+    """A clause of which only its applying is unknown is shown as failing then, the lowest level first; one that always fails is not."""
     lines = [line.strip() for line in text.render(against(), 200).splitlines()]
     start = lines.index("these would fail if they apply:")
 
@@ -34,7 +34,7 @@ def test_other_formats_tell_it_at_the_clause(form):
 
 @pytest.mark.parametrize("form", [text, markdown, html])
 def test_evidence_that_tells_nothing_gets_a_short_answer(form):
-    """Without any fact there is nothing to judge: no clause, no duty and no advice is told, and what was not read is."""
+    """Without any fact there is nothing to check: no clause, duty or advice is shown, and what was not read is."""
     page = form.render(nothing_known())
 
     assert "nothing to check: no fact was read" in page.lower()
@@ -50,8 +50,8 @@ def test_only_evidence_that_tells_nothing_gets_it(name):
 
 
 @pytest.mark.parametrize("documents", [("microsoft-lifecycle-data",), ()])
-def test_a_row_that_has_ended_is_told_although_nobody_knows_whether_the_clause_applies(documents, tmp_path, capsys):
-    """The end of a life cycle is the first thing to know of an old machine, whatever runs on it: table, row and day are told."""
+def test_an_expired_row_is_shown_even_if_the_clause_may_not_apply(documents, tmp_path, capsys):
+    """The end of a life cycle is the first thing to know of an old machine, whatever runs on it: table, row and date are shown."""
     file = tmp_path / "old.yaml"
     file.write_text("nodes: {partial: true, items: [{name: a, os: {release: windows-server-2008-r2, service_pack: 1}}]}\n")
     main(
@@ -68,10 +68,10 @@ def test_a_row_that_has_ended_is_told_although_nobody_knows_whether_the_clause_a
     )
     found = " ".join(capsys.readouterr().out.split())
 
-    assert "row windows-server-2008-r2-sp1 of the table microsoft-lifecycle-data.windows ended on 2020-01-14 (a)" in found
+    assert "row windows-server-2008-r2-sp1 of the table microsoft-lifecycle-data.windows ended on 14 January 2020 (a)" in found
 
 
-def test_what_waits_for_fewest_facts_is_told_first():
+def test_the_rule_that_needs_the_fewest_facts_comes_first():
     """Of clauses that leave the same level, the one closer to applying comes first."""
     names = ("cluster.name", "workload.product", "cluster.version")
     waiting = [clause(f"doc1.{count}", requires=LISTED, applies=All(tuple(map(Present, names[:count])))) for count in (3, 1, 2)]

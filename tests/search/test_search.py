@@ -79,7 +79,7 @@ def test_any_text_is_a_valid_query(text):
 
 
 @pytest.mark.parametrize("text", ["", '"', "NEAR(a b) OR *", "x " * 3_000, "Поддерживается ли кластер?"])
-def test_ask_replies_to_any_text_and_never_with_a_yes(text):
+def test_ask_replies_to_any_text_and_never_with_supported(text):
     """What means nothing is open."""
     answer = ADVISOR.ask(text, **DAY).answer
 
@@ -120,7 +120,7 @@ def test_days_count():
     """A source that is newer than the day says so; one that was not known yet is not there."""
     then = ADVISOR.search("SQL Server on Linux fencing", as_of="2009-06-30", known="2026-12-18")[0]
 
-    assert "its source is newer than the day asked about" in then.notes
+    assert "its source was published after the date asked about" in then.notes
     assert then.clause not in clauses("SQL Server on Linux fencing", known="2009-06-30")
 
 
@@ -154,7 +154,7 @@ def test_an_unknown_stance_is_refused_with_its_line(ours):
         load_pack(ours)
 
 
-def test_the_index_is_kept_and_follows_its_packs(ours, tmp_path):
+def test_the_index_is_cached_and_follows_its_packs(ours, tmp_path):
     """One file, not written again while nothing changes."""
     cache = tmp_path / "cache"
     assert found(index_of([ours], cache), "frobnicator") == ["terms.tape"]

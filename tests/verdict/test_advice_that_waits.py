@@ -15,7 +15,7 @@ def test_advice_of_documents_that_may_not_apply_waits():
     assert "doc2.engages" not in found
 
 
-def test_advice_of_the_only_issuer_is_told():
+def test_advice_of_the_only_issuer_is_shown():
     """Who asked one issuer gets all of its answer, whether or not it is sure that it applies."""
     found = render(judgement(deployment(), pack("perhaps", ELSEWHERE)), "text", 200)
 

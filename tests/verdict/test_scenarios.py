@@ -1,7 +1,7 @@
-"""Stories, each kept whole: the evidence, the facts read from it, the answer that a person reads, and how each clause came out.
+"""End-to-end scenarios: the evidence, the facts read from it, the answer that a person reads, and how each clause came out.
 
 A scenario is a folder with `note.md` (one sentence), `arguments.txt` (what `check` is given after the evidence) and either
-`evidence/` or `evidence.txt` (a path from the checkout's parent). `UPDATE_GOLDEN=1` rewrites the kept output, for a reviewer to read.
+`evidence/` or `evidence.txt` (a path from the checkout's parent). `UPDATE_GOLDEN=1` rewrites the expected output, for a reviewer to read.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ def outcomes(verdict: str) -> str:
 
 
 @pytest.mark.parametrize("scenario", SCENARIOS, ids=lambda path: path.name)
-def test_the_story_is_told_as_it_was_reviewed(scenario, command):
+def test_a_scenario_matches_its_expected_output(scenario, command):
     """Facts, answer and verdict of the scenario come out byte for byte as they were reviewed."""
     evidence = evidence_of(scenario)
     arguments = shlex.split((scenario / "arguments.txt").read_text())
@@ -72,6 +72,6 @@ def test_the_story_is_told_as_it_was_reviewed(scenario, command):
         assert text == kept.read_text(), f"{kept.relative_to(ROOT)} differs; UPDATE_GOLDEN=1 rewrites it for review"
 
 
-def test_there_are_stories():
+def test_there_are_scenarios():
     """The folder of scenarios is not empty."""
     assert len(SCENARIOS) >= 6

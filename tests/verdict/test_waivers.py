@@ -148,7 +148,7 @@ def test_an_end_without_a_zone_is_refused(text):
 
 
 def test_every_small_change_of_a_clause_has_another_digest(pack):
-    """Whatever the mutation run can change in a requirement brings its waivers up again; its examples and our sentences do not."""
+    """Whatever the mutation run can change in a requirement makes its waivers need review; its examples and our sentences do not."""
     seen = 0
     for clause in pack.clauses:
         if clause.kind != "requirement":
