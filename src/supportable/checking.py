@@ -164,8 +164,8 @@ def one_line(judgement: Judgement) -> str:
         return f"{printable(judgement.deployment.name)}: nothing to check: no facts were found\n"
     from supportable.verdict.words import answer
 
-    told = [f"{issuer_name(verdict.issuer)}: {answer(verdict).lower()}" for verdict in judgement.verdicts if verdict.applies]
-    return f"{printable(judgement.deployment.name)}: {'; '.join(told) or 'nothing to check'}\n"
+    levels = [f"{issuer_name(verdict.issuer)}: {answer(verdict).lower()}" for verdict in judgement.verdicts if verdict.applies]
+    return f"{printable(judgement.deployment.name)}: {'; '.join(levels) or 'nothing to check'}\n"
 
 
 def stands(judgement: Judgement, require: str, *, accept_assumptions: bool = False) -> str:

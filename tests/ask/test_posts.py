@@ -70,7 +70,7 @@ def test_what_was_passed_over_or_corrected_is_shown():
     ids=lambda post: post[:60],
 )
 def test_no_yes_passes_over_what_the_question_is_about(post):
-    """What is pointed at, wished for, stated as a fact, to run beside it, or too far down to be read keeps the answer from being "supported"."""
+    """Words that may be the point of a question (referred to, planned, stated, or past the length limit) prevent "supported"."""
     assert answer(post).status != "supported"
 
 

@@ -48,7 +48,7 @@ def faults_of(case):
 
 @pytest.mark.parametrize("file", FILES)
 def test_a_typed_question_is_answered_as_the_document_does_and_as_check_does(file):
-    """Yes is yes and no is no, with the released version's status or else the deciding rule in sight; the saved file has the same status."""
+    """The status is right and matches the release, or else the deciding rule is shown; the saved file has the same status."""
     assert [f"{case['ask']!r} {fault}" for case in FILES[file] for fault in faults_of(case)] == []
 
 

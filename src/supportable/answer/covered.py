@@ -68,8 +68,8 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
             continue
         answers = answering(needed, holding)
         places = Places(answers[0].pack.issuer if answers else "", settled.deployment)
-        speechless = [judged for judged in unsettled if can_answer(needed, judged.clause, judged.pack)]
-        open_elsewhere = any(judged.pack.issuer not in [other.pack.issuer for other in answers] for judged in speechless)
+        undecided = [judged for judged in unsettled if can_answer(needed, judged.clause, judged.pack)]
+        open_elsewhere = any(judged.pack.issuer not in [other.pack.issuer for other in answers] for judged in undecided)
         awaited = any(can_answer(needed, judged.clause, judged.pack) for judged in waiting)
         settles = answers and not open_elsewhere and (needed.life_cycle or not (brief or awaited or _asked_about(answers[0], settled)))
         if not brief and needed.fine and settles:
@@ -88,8 +88,8 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
         else:
             # A rule that supports a hypervisor also covers the fact that the nodes are virtual.
             put |= {atom.field for atom in atoms_of(needed.when) if atom == Is(atom.field, (True,))}
-        unsettled = tuple(judged for judged in unsettled if judged not in speechless or _about_more(judged, needed, known=ground.known))
-        answered += [] if open_elsewhere or not answers else [judged for judged in speechless if judged not in unsettled]
+        unsettled = tuple(judged for judged in unsettled if judged not in undecided or _about_more(judged, needed, known=ground.known))
+        answered += [] if open_elsewhere or not answers else [judged for judged in undecided if judged not in unsettled]
     not_covered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(ground.known))]
     # An undecided clause may still cover a non-default fact; the answer is then open instead.
     put |= {name for judged in waiting for name in fields_required(judged.clause, judged.pack)}
@@ -110,8 +110,8 @@ def covered(ground: Ground, settled: Settled, *, strict: Sequence[Judged], brief
 
 
 def _left_open(silent: Judged) -> tuple[str, list[str]]:
-    said = f"{issuer_name(silent.pack.issuer)} does not say whether this system meets the rule: {silent.clause.says}"
-    return said, fields_required(silent.clause, silent.pack)
+    text = f"{issuer_name(silent.pack.issuer)} does not say whether this system meets the rule: {silent.clause.says}"
+    return text, fields_required(silent.clause, silent.pack)
 
 
 def _about_more(silent: Judged, needed: Needed, *, known: Deployment) -> bool:

@@ -152,17 +152,17 @@ def _ground(
     running, makers = {issuer for issuer, _ in fitting}, {issuer for issuer, system in fitting if system}
     asked = dict.fromkeys(pack.pack.issuer for pack in packs)
     involved = tuple(issuer for issuer in asked if issuer in (running if issuer in involved_issuers() else applying))
-    heard = list(_on_topics([pack for pack in packs if pack.pack.issuer not in involved], known)) if topics_of(known) else []
+    topic_packs = list(_on_topics([pack for pack in packs if pack.pack.issuer not in involved], known)) if topics_of(known) else []
     opened = [pack for issuer in involved for pack in packs if pack.pack.issuer == issuer and pack.skipped is None]
     return Ground(
         known=known,
-        involved=tuple(dict.fromkeys((*involved, *(compiled.pack.issuer for compiled in heard)))),
-        packs=tuple(waive(compiled, waivers) for compiled in (*opened, *heard)),
+        involved=tuple(dict.fromkeys((*involved, *(compiled.pack.issuer for compiled in topic_packs)))),
+        packs=tuple(waive(compiled, waivers) for compiled in (*opened, *topic_packs)),
         waived={waiver.waiver.clause: waiver.waiver for waiver in waivers if waiver.counts},
         system_elsewhere=bool(makers) and makers.isdisjoint(asked),
         looked_for=tuple(sought for pack in packs for sought in pack.pack.looked_for),
-        read_on=max([document.retrieved for compiled in (*opened, *heard) for document in compiled.pack.documents], default=""),
-        unsigned=tuple(dict.fromkeys(compiled.pack.id for compiled in (*opened, *heard) if compiled.pack.unsigned)),
+        read_on=max([document.retrieved for compiled in (*opened, *topic_packs) for document in compiled.pack.documents], default=""),
+        unsigned=tuple(dict.fromkeys(compiled.pack.id for compiled in (*opened, *topic_packs) if compiled.pack.unsigned)),
     )
 
 

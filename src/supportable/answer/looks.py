@@ -165,9 +165,11 @@ class Looks:
         whole, of_nodes, counts_nodes = memory.worded[id(judged.clause)]
         nodes = self.deployment.listing("nodes")
         kinds = zip(*map(self._of_each_node, of_nodes), strict=True)
-        told = tuple(dict.fromkeys(kinds)) if self._nameless and not counts_nodes else (self._numbers["nodes"], len(nodes.items), *kinds)
+        node_key = (
+            tuple(dict.fromkeys(kinds)) if self._nameless and not counts_nodes else (self._numbers["nodes"], len(nodes.items), *kinds)
+        )
         listed = (nodes.complete, nodes.sources, bool(nodes.items), self.deployment.name == QUESTION)
-        return memory.recalled((task, id(judged.clause), told, listed, *map(self._numbers.__getitem__, whole)), work)
+        return memory.recalled((task, id(judged.clause), node_key, listed, *map(self._numbers.__getitem__, whole)), work)
 
     @cached_property
     def _nameless(self) -> bool:

@@ -52,22 +52,22 @@ def with_life_cycle(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
     if not releases:
         return answer
     first, *others = releases
-    said = f"{first.name} is in support until {_until(first)}" + "".join(f", {release.name} until {_until(release)}" for release in others)
-    said += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, ground, as_of=as_of)))
+    text = f"{first.name} is in support until {_until(first)}" + "".join(f", {release.name} until {_until(release)}" for release in others)
+    text += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, ground, as_of=as_of)))
     unknown = [*_unknown(known), *([] if alone else ["whether it is in a cluster"])]
-    said += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
-    return answer._replace(life_cycle=said).with_end(first.day, first.name)
+    text += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
+    return answer._replace(life_cycle=text).with_end(first.day, first.name)
 
 
 def is_machine(known: Deployment) -> bool:
     """Return whether nothing indicates a cluster. A typed question never counts, because it may mean a cluster without saying so."""
     service = known.fact(SERVICE)
     # Ignore cluster features that are derived as absent from an old release alone.
-    said = {field: value for field, value in known.values.items() if value is not False or all(rule.field != field for rule in rules())}
+    stated = {field: value for field, value in known.values.items() if value is not False or all(rule.field != field for rule in rules())}
     return (
         len(known.listing("nodes").items) < 2
         and not (isinstance(service, Unknown) and service.disputed)
-        and not any(implies_cluster(field) and value is not ABSENT for field, value in said.items())
+        and not any(implies_cluster(field) and value is not ABSENT for field, value in stated.items())
         and not any(words.source.file == ASKED for words in known.words)
     )
 

@@ -110,8 +110,8 @@ def _typed(deployment: Deployment) -> dict[str, Any]:
     # Imported here because a file of identifiers needs no names, and the command must start fast.
     from supportable.evidence.names.telling import says_more
 
-    telling = (words for words in deployment.words if words.fields and says_more(words))
-    understood = tuple(Understood(words.words, words.text, dict(words.fields), words.implied) for words in telling)
+    informative = (words for words in deployment.words if words.fields and says_more(words))
+    understood = tuple(Understood(words.words, words.text, dict(words.fields), words.implied) for words in informative)
     left = tuple(f"{words.words} ({words.text}?)" if words.text else words.words for words in deployment.words if not words.fields)
     return {"understood": understood, "not_understood": left}
 
@@ -214,12 +214,12 @@ def _waived(ground: Ground, strict: Iterable[Judged]) -> Iterator[Fine]:
     for judged in strict if ground.waived else ():
         waiver = ground.waived.get(judged.clause.id)
         if waiver is not None and judged.code == FALSE:
-            matter = matter_of(judged.clause, judged.pack, ground.known)
+            problem = matter_of(judged.clause, judged.pack, ground.known)
             left = ", with limited support" if ground.counts(judged) else ""
-            said = (
-                f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference}){left}: {matter}"
+            text = (
+                f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference}){left}: {problem}"
             )
-            yield Fine(issuer=judged.pack.issuer, clause=judged.clause.id, text=said, by_waiver=True)
+            yield Fine(issuer=judged.pack.issuer, clause=judged.clause.id, text=text, by_waiver=True)
 
 
 def _with_first_end(answer: Answer, ground: Ground, settled: Settled, *, stated: Deployment) -> Answer:

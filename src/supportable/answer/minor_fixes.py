@@ -36,8 +36,8 @@ def last_days(pack: Pack, number: str, minors: MinorReleases) -> dict[str, str]:
 def with_minor_release(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
     """Add a caveat if a node is past the end of fixes for its minor release."""
     nodes = [node.values for node in ground.known.listing("nodes").items if MINOR in node.values]
-    said = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, ground, as_of=as_of))), None)
-    return answer._replace(caveats=(*answer.caveats, said)) if said else answer
+    caveat = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, ground, as_of=as_of))), None)
+    return answer._replace(caveats=(*answer.caveats, caveat)) if caveat else answer
 
 
 def fixes_ended(node: Values, ground: Ground, *, as_of: str) -> str:

@@ -21,8 +21,8 @@ def other_systems(deployment: Deployment) -> list[str]:
     facts = [node.fact(SYSTEM) for node in deployment.listing("nodes").items if SYSTEM not in node.values]
     if deployment.listing("nodes").items and not facts:
         return []
-    said = [fact.reason for fact in facts if isinstance(fact, Unknown) and fact.sources and not fact.disputed]
-    text = "\n".join({*said, *(words.words for words in deployment.words if not words.fields)})
+    reasons = [fact.reason for fact in facts if isinstance(fact, Unknown) and fact.sources and not fact.disputed]
+    text = "\n".join({*reasons, *(words.words for words in deployment.words if not words.fields)})
     return [system.name for system in systems_without_policy() if any(_has_word(text, word) for word in system.words)] if text else []
 
 

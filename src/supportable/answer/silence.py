@@ -30,8 +30,8 @@ def with_silence(
 def silence_in_words(answer: Answer) -> list[str]:
     """Return which documents are silent and which are missing, a sentence each."""
     read = joined(list(dict.fromkeys(f'"{passage.document}"' for passage in answer.silent)))
-    said = {"Documents that do not address it": read, "Documents that could not be found": "; ".join(answer.looked_for)}
-    return [f"{what}: {documents}." for what, documents in said.items() if documents]
+    lists = {"Documents that do not address it": read, "Documents that could not be found": "; ".join(answer.looked_for)}
+    return [f"{what}: {documents}." for what, documents in lists.items() if documents]
 
 
 def _would_answer(sought: LookedFor, fields: Collection[str], *, clauses: set[str]) -> bool:

@@ -65,11 +65,11 @@ def validity(answer: Answer) -> str:
 
 def read_on(answer: Answer, gaps: Iterable[str], width: int) -> str:
     """Return the footer: the `gaps` in the evidence, the date of the policy data, and how to get details."""
-    said = [printable(sentence) for sentence in gaps]
-    said += [f"Policy data as of {day_in_words(answer.read_on)}."] if answer.read_on else []
+    sentences = [printable(sentence) for sentence in gaps]
+    sentences += [f"Policy data as of {day_in_words(answer.read_on)}."] if answer.read_on else []
     if answer.unsigned:
-        said.append(f"From an unsigned update: {', '.join(answer.unsigned)}; `supportable policy update --undo` removes it.")
-    lines = filled(" ".join([*said, "Details and sources: `--full`."]), width, 2, 4)
+        sentences.append(f"From an unsigned update: {', '.join(answer.unsigned)}; `supportable policy update --undo` removes it.")
+    lines = filled(" ".join([*sentences, "Details and sources: `--full`."]), width, 2, 4)
     return "\n" * (answer.until is None or answer.status == NOT_SUPPORTED) + "\n".join(lines) + "\n"
 
 
@@ -115,8 +115,8 @@ def _details(alike: Sequence[Problem], several: bool, width: int) -> Iterator[st
     if fix:
         yield from filled(printable(f"Fix: {fix}"), width, _LABEL, _LABEL + 5)
     for problem in alike:
-        said = f'{issuer_name(problem.issuer)}: "{problem.words}"' if problem.words else issuer_name(problem.issuer) if several else ""
-        source = f"{said} ({problem.document})" if said else f"Source: {problem.document}"
+        quotation = f'{issuer_name(problem.issuer)}: "{problem.words}"' if problem.words else issuer_name(problem.issuer) if several else ""
+        source = f"{quotation} ({problem.document})" if quotation else f"Source: {problem.document}"
         yield from filled(printable(source), width, _LABEL, _LABEL + 2)
     found = dict.fromkeys(place for problem in alike for place in problem.where if place.file is not None)
     lines: dict[str, list[int]] = {}

@@ -38,8 +38,8 @@ def application_in_doubt(ground: Ground) -> list[Identity]:
     usual = _supposing(ground, PRODUCT, ANY_APPLICATION)
     judged = usual.run(usual.known)
     standing = [failure.judged for failure in failures(usual.known, _failing(usual, judged), judged) if failure.stands]
-    matters = (matter_of(outcome.clause, outcome.pack, usual.known) for outcome in standing[:1])
-    return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {problem}") for problem in matters]
+    problems = (matter_of(outcome.clause, outcome.pack, usual.known) for outcome in standing[:1])
+    return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {problem}") for problem in problems]
 
 
 def surely_failing(ground: Ground, judged: Sequence[Judged]) -> list[Failure]:

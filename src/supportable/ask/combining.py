@@ -38,10 +38,10 @@ def of_alternatives(by_name: Mapping[str, Answer]) -> Answer:
     if found.isdisjoint(_WORDS):
         notes = tuple(" ".join((as_sentence(f"With {name}: {answer.headline}"), *answer.notes)) for name, answer in by_name.items())
         return whole._replace(status=OPEN, headline=f"{MORE_INFORMATION} for {joined(list(by_name))}", notes=notes)
-    said = _by_status(by_name, "with")
+    statuses = _by_status(by_name, "with")
     if len(found) == 1 or found == REFUSED:
-        return whole._replace(status=first.status if len(found) == 1 else LIMITED, headline=said[0].upper() + said[1:])
-    return whole._replace(status=OPEN, headline=f"It depends: {said}", until=None, ends=None)
+        return whole._replace(status=first.status if len(found) == 1 else LIMITED, headline=statuses[0].upper() + statuses[1:])
+    return whole._replace(status=OPEN, headline=f"It depends: {statuses}", until=None, ends=None)
 
 
 def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer) -> Answer:

@@ -60,9 +60,9 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     judged = ends[day] if day else holding[0]
     name = _name({field: value for field, value in stated.items() if field not in _UPDATES or field in read})  # type: ignore[misc]
     what = next((f"has {FIELDS[topic].meaning}" for topic in topics_read(judged) if topic.startswith(USES)), "is in support")
-    said = f"{name} {what} until {day_in_words(day)}" if day else f"{name} {what}, and no end date has been announced"
-    fine = Fine(judged.pack.issuer, judged.clause.id, f"{said} ({judged.pack.document(judged.clause.citation.document).title}).")
-    answer = Answer(SUPPORTED, said, involved=(judged.pack.issuer,), fine=(fine,), read_on=found.read_on, about=POINT)
+    text = f"{name} {what} until {day_in_words(day)}" if day else f"{name} {what}, and no end date has been announced"
+    fine = Fine(judged.pack.issuer, judged.clause.id, f"{text} ({judged.pack.document(judged.clause.citation.document).title}).")
+    answer = Answer(SUPPORTED, text, involved=(judged.pack.issuer,), fine=(fine,), read_on=found.read_on, about=POINT)
     return answer.with_end(day, name)
 
 

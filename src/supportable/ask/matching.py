@@ -55,10 +55,10 @@ class Text:
     def __init__(self, tokens: Sequence[Token], understood: Understood) -> None:
         self.tokens = tokens
         self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
-        said: list[tuple[int, int, tuple[Fields, ...], Fields]]
-        said = [(part.start, part.end, (part.fields,), part.implied) for part in understood.said]
-        said += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
-        self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in said if (span := self.span(start, end))]
+        mentions: list[tuple[int, int, tuple[Fields, ...], Fields]]
+        mentions = [(part.start, part.end, (part.fields,), part.implied) for part in understood.said]
+        mentions += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
+        self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in mentions if (span := self.span(start, end))]
         self.name_at = {place: name for name in self.names for place in range(name.first, name.last)}
         self._found: dict[Template, list[Match]] = {}
         self._steps = 0

@@ -124,12 +124,12 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     is_single = not (count or kinds) and any(facts.get("cluster.service") is ABSENT for facts in (*named, *(facts for _, facts in added)))
     size = 1 if is_single else count or max([2, *(len(statement.differ) for statement in kinds)])
     nodes = tuple(f"node {number}" for number in range(1, size + 1))
-    said = [*((read.written(statement.first, statement.last), facts) for statement, facts in stated), *added]
+    sourced = [*((read.written(statement.first, statement.last), facts) for statement, facts in stated), *added]
     seen: list[_Seen] = []
     if counting or is_single:
-        single = next((words for words, facts in said if facts.get("cluster.service") is ABSENT), "")
+        single = next((words for words, facts in sourced if facts.get("cluster.service") is ABSENT), "")
         seen.append(Listed("nodes", nodes, Source(ASKED, None, read.written(counting.first, counting.last) if counting else single)))
-    seen += [part for words, facts in said for part in _observed(words, facts, nodes, implied=(words, facts) in added)]
+    seen += [part for words, facts in sourced for part in _observed(words, facts, nodes, implied=(words, facts) in added)]
     seen += [
         part for statement in kinds for part in _observed_kinds(read.written(statement.first, statement.last), statement.differ, nodes)
     ]

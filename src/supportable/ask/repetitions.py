@@ -33,7 +33,7 @@ def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[ob
     >>> [text[start:end] for start, end in needless_in(text, [(54, 72)], numbers={8})]
     ['cannot', 'eight', 'group']
     """
-    said = {word.casefold() for start, end in understood for word in re.findall(r"\w+(?:\.\d+)*", text[start:end])}
+    known_words = {word.casefold() for start, end in understood for word in re.findall(r"\w+(?:\.\d+)*", text[start:end])}
     for clause in _CLAUSE.finditer(text):
         technical = any(start < clause.end() and clause.start() < end for start, end in understood)
         for word in _WORD.finditer(text, *clause.span()):
@@ -47,7 +47,7 @@ def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[ob
                 )
             else:
                 named = not word[0].islower() or _POINTING.search(nearby) is not None
-                needless = named and word[0].casefold() in said and not is_turning(word[0]) and _stands_alone(after)
+                needless = named and word[0].casefold() in known_words and not is_turning(word[0]) and _stands_alone(after)
             if needless and not any(start <= word.start() < end for start, end in understood):
                 yield word.span()
 
@@ -62,5 +62,5 @@ def _denies_no_part(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
     words = _WORD.findall(f"{before} {after}")
     ordinary = all((is_plain(word) or is_everyday(word)) and not is_part(word) for word in words)
-    told = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())
-    return bool(ordinary and told and _PERSON.search(before))
+    has_object = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())
+    return bool(ordinary and has_object and _PERSON.search(before))

@@ -65,23 +65,23 @@ def time_asked(text: str, today: str) -> Time | None:
                 day = (_ahead if "unit" in found.re.groupindex else _named)(found, date.fromisoformat(today), before=before)
                 if day is not None and (_THEN.match(before) or not _DATING.search(before)):
                     return Time(found[0], day.isoformat())
-    told = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
-    return _time_told(sentences, today) if told else None
+    is_past = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
+    return _time_told(sentences, today) if is_past else None
 
 
 def _time_told(sentences: Sequence[str], today: str) -> Time | None:
     """Return the one day or month of the past that is named, where the question is whether it was supported."""
-    told = [
+    mentions = [
         found
         for sentence in sentences
         for found in _TOLD.finditer(sentence)
         if found["iso"] or (found["month"] and found["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", sentence[: found.end() + 1])
     ]
     if len(sentences) == 1 and not _THEN.match(sentences[0]):
-        told = [match for match in told if not _DATING.search(match.string, 0, match.start())]
+        mentions = [match for match in mentions if not _DATING.search(match.string, 0, match.start())]
     with suppress(ValueError):
-        if len(told) == 1 and (day := _period(told[0], date.fromisoformat(today))[1].isoformat()) <= today:
-            return Time(told[0][0], day)
+        if len(mentions) == 1 and (day := _period(mentions[0], date.fromisoformat(today))[1].isoformat()) <= today:
+            return Time(mentions[0][0], day)
     return None
 
 

@@ -68,27 +68,27 @@ class Dialogue:
             self.say("\n".join(filled(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
         while True:
             try:
-                said = self.hear("> ").strip()
+                typed = self.hear("> ").strip()
             except EOFError:
                 return False
-            if said.casefold() in STOP:
+            if typed.casefold() in STOP:
                 return False
-            if said.casefold() in BACK:
+            if typed.casefold() in BACK:
                 if self.given:
                     self.given.pop()
                     self.asked.pop()
                 return True
-            if said.casefold() == "why":
+            if typed.casefold() == "why":
                 self.say("\n".join(filled(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n")
                 continue
             try:
-                answer = question.read(_chosen(question, said) or None)
+                answer = question.read(_chosen(question, typed) or None)
             except SupportableError as error:
                 self.say(f"{error}\n")
                 continue
             self.given.append(answer)
             self.asked.append(question)
-            understood = _understood(question, said, answer)
+            understood = _understood(question, typed, answer)
             if understood:
                 self.say("\n".join(filled(printable(f"= {understood}"), width, 0, 2)) + "\n")
             return True
@@ -163,17 +163,17 @@ def listed(question: NextQuestion, width: int) -> list[str]:
     return lines + (["      or type another name"] if len(question.choices) > SHOWN_MAX else [])
 
 
-def _chosen(question: NextQuestion, said: str) -> str:
+def _chosen(question: NextQuestion, typed: str) -> str:
     """Return the text of the choice that a number stands for; a number that is itself the answer stays one."""
-    number = int(said) if said.isdecimal() and len(said) < 4 else 0
-    return question.choices[number - 1].text if 0 < number <= min(len(question.choices), SHOWN_MAX) else said
+    number = int(typed) if typed.isdecimal() and len(typed) < 4 else 0
+    return question.choices[number - 1].text if 0 < number <= min(len(question.choices), SHOWN_MAX) else typed
 
 
-def _understood(question: NextQuestion, said: str, answer: Mapping[str, Value | None]) -> str:
+def _understood(question: NextQuestion, typed: str, answer: Mapping[str, Value | None]) -> str:
     """Return how an answer was interpreted, unless that is obvious."""
     texts = [choice.text for choice in question.choices]
-    if _chosen(question, said) in texts:
-        return _chosen(question, said) if said not in texts else ""
+    if _chosen(question, typed) in texts:
+        return _chosen(question, typed) if typed not in texts else ""
     return told({field: ABSENT if value == "none" else value for field, value in answer.items() if value is not None})
 
 

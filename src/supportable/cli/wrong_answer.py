@@ -32,8 +32,8 @@ def wrong_answer(judgement: Judgement) -> str:
     deployment = redact_deployment(judgement.deployment, redaction, fields_kept(rules, ()) | topics_of(judgement.deployment)).deployment
     again = judgement._replace(deployment=deployment, verdicts=judge(deployment, packs), waivers=())
     answer = answer_of(again)
-    spoke = [f"{pack.pack.id} {pack.pack.revision}" for pack in packs if pack.pack.issuer in answer.involved and pack.skipped is None]
-    spoke = list(dict.fromkeys(spoke))
+    policies = [f"{pack.pack.id} {pack.pack.revision}" for pack in packs if pack.pack.issuer in answer.involved and pack.skipped is None]
+    policies = list(dict.fromkeys(policies))
     lines = [
         *HEAD.split("\n"),
         f"supportable {version('supportable')}, for {judgement.as_of} based on documents published up to {judgement.known}",
@@ -41,7 +41,7 @@ def wrong_answer(judgement: Judgement) -> str:
         *answer.details,
         *(f"- {finding.clause}: {finding.text}" for finding in answer.findings),
         *(f"- not covered: {text}" for text in answer.not_covered),
-        f"Policies: {', '.join(spoke) or 'none'}",
+        f"Policies: {', '.join(policies) or 'none'}",
     ]
     disputed = [
         f"- sources disagree on {name}" for name, fact in deployment.facts.items() if name not in deployment.values and fact.sources

@@ -252,14 +252,14 @@ def _long_dates(text: str) -> str:
 
 def _waived(standing: WaiverStatus, judgement: Judgement) -> Waived:
     waiver = standing.waiver
-    told = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
-    told += f", approved by {waiver.approver}: {waiver.reason}"
+    details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
+    details += f", approved by {waiver.approver}: {waiver.reason}"
     state = waiver_needed(standing, judgement.verdicts)
     return Waived(
         clause=printable(waiver.clause),
         state=printable(_long_dates(state)),
         counts=standing.counts,
-        told=printable(told),
+        told=printable(details),
         place=printable(str(waiver.source)),
     )
 
@@ -371,14 +371,14 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
     found = tuple(sorted(found, key=lambda gap: -waiting[gap.name]))
     if verdict.surely_applies:
         return found
-    telling: Counter[str] = Counter()
+    scope_reads: Counter[str] = Counter()
     at_stake: dict[str, int] = {}
     for finding in (finding for finding in verdict.open if not finding.error):
         rank = finding.pack.tier_rank(finding.clause.caps or "")
         for part, reads in enumerate(evaluation.missing for evaluation in finding.evaluations()):
-            telling.update({read.field for read in reads} if part == 0 else ())
+            scope_reads.update({read.field for read in reads} if part == 0 else ())
             at_stake.update({read.field: max(rank, at_stake.get(read.field, 0)) for read in reads if part == 1})
-    first = sorted(found, key=lambda gap: -telling[gap.name])[:TELLING_MAX]
+    first = sorted(found, key=lambda gap: -scope_reads[gap.name])[:TELLING_MAX]
     return (*first, *sorted((gap for gap in found if gap not in first), key=lambda gap: -at_stake.get(gap.name, 0)))
 
 

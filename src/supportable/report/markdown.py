@@ -129,8 +129,8 @@ def _headed(answer: Answer) -> Iterator[str]:
         fix = next((problem.fix for problem in alike if problem.fix), None)
         yield from ([f"  - Fix: {prose(printable(fix))}"] if fix else [])
         for problem in alike:
-            said = f"“{prose(problem.words)}” — " if problem.words else ""
-            yield f"  - {said}{prose(issuer_name(problem.issuer))}: {prose(problem.document)}"
+            quotation = f"“{prose(problem.words)}” — " if problem.words else ""
+            yield f"  - {quotation}{prose(issuer_name(problem.issuer))}: {prose(problem.document)}"
     yield from (f"- {NO_DOCUMENT}: {prose(text)}" for text in answer.not_covered)
     yield from (f"  - {prose(printable(text))}" for text in silence_in_words(answer))
     yield from (f"- {prose(printable(note.text))}" for note in answer.third_party)
@@ -183,13 +183,13 @@ def _fact(line: FactLine) -> str:
     for item, sources in line.places:
         where = ", ".join(map(code, sources))
         places.append(f"{code(item)} ({where})" if item and where else code(item) if item else where)
-    told = "; ".join(place for place in places if place)
-    return f"{code(line.name)} = {code(line.value)}" + (f" — {told}" if told else "")
+    locations = "; ".join(place for place in places if place)
+    return f"{code(line.name)} = {code(line.value)}" + (f" — {locations}" if locations else "")
 
 
 def _gap(gap: Gap) -> str:
-    told = code(gap.name) + (f" of {', '.join(map(code, gap.items))}" if gap.items else "")
-    return told + "".join(f"; {prose(reason)}" for reason in gap.reasons)
+    name = code(gap.name) + (f" of {', '.join(map(code, gap.items))}" if gap.items else "")
+    return name + "".join(f"; {prose(reason)}" for reason in gap.reasons)
 
 
 def _open(opinion: IssuerReport) -> Iterator[str]:
@@ -230,7 +230,8 @@ def _judged(page: Report) -> Iterator[str]:
             f"{counts.unknown} undecided, {counts.not_applicable} do not apply"
         )
         yield from (
-            f"  - {prose(document.id)}: {prose(document.title)} ({prose(document.date)}; retrieved {document.retrieved}; {code(document.address)})"
+            f"  - {prose(document.id)}: {prose(document.title)} "
+            f"({prose(document.date)}; retrieved {document.retrieved}; {code(document.address)})"
             for document in opinion.documents
         )
     yield from (f"- {prose(attested)}" for attested in page.attested)

@@ -158,8 +158,8 @@ def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
     )
     if len(opinion.open) > open_max:
         names = [reason.clause for reason in opinion.open]
-        told = ", ".join(names) if opinion.applies else f"{', '.join(names[:TELLING_MAX])}{_more(names, TELLING_MAX)}"
-        yield from filled(f"{len(names)} rules not checked (`--format markdown` has what each needs): {told}", width, 2, 4)
+        listed = ", ".join(names) if opinion.applies else f"{', '.join(names[:TELLING_MAX])}{_more(names, TELLING_MAX)}"
+        yield from filled(f"{len(names)} rules not checked (`--format markdown` has what each needs): {listed}", width, 2, 4)
         # Still show the facts that the evidence mentioned but did not settle.
         doubtful = dict.fromkeys(gap for reason in opinion.open for gap in reason.missing if gap.reasons)
         yield from _missing(tuple(doubtful), width)
@@ -215,8 +215,8 @@ def _duties(opinion: IssuerReport, width: int) -> Iterator[str]:
 
 
 def _not_claimed(opinion: IssuerReport, width: int) -> Iterator[str]:
-    for said in opinion.not_claimed:
-        yield from filled(f"{said.text} ({said.clause})", width, 2, 4)
+    for statement in opinion.not_claimed:
+        yield from filled(f"{statement.text} ({statement.clause})", width, 2, 4)
 
 
 def _judged(page: Report, width: int) -> Iterator[str]:

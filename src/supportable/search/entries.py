@@ -121,9 +121,9 @@ def _entry(clause: Clause, pack: Pack, document: Document, matrices: Mapping[str
 def _conditions(clause: Clause) -> str | None:
     when = " and ".join(CASE_CONDITIONS[name] for name in clause.when if name not in _IMPLIED_CONDITIONS)
     until = " or ".join(CASE_CONDITIONS[name] for name in clause.until)
-    said = ", ".join(f"{word} {text}" for word, text in (("when", when), ("until", until)) if text)
+    conditions = ", ".join(f"{word} {text}" for word, text in (("when", when), ("until", until)) if text)
     is_general = clause.components not in ((), CLUSTER_SERVICE.kinds)
-    return (CLUSTER_SERVICE._replace(noun="third-party component") if is_general else CLUSTER_SERVICE).fill(said) or None
+    return (CLUSTER_SERVICE._replace(noun="third-party component") if is_general else CLUSTER_SERVICE).fill(conditions) or None
 
 
 def table_row(row: Row) -> TableRow:

@@ -157,8 +157,8 @@ class Search:
         if not slots:
             return so_far
         to_come = frozenset[int]().union(*(self.readers[slot] for slot in slots)) & here.unknown
-        matters = tuple((slot, value) for slot, value in so_far.items() if not self.readers[slot].isdisjoint(to_come))
-        end = (slots, here, matters)
+        relevant = tuple((slot, value) for slot, value in so_far.items() if not self.readers[slot].isdisjoint(to_come))
+        end = (slots, here, relevant)
         if end in tried:
             return None
         tried.add(end)

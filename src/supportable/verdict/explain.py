@@ -89,8 +89,8 @@ class MatrixIndex:
         """The columns that these rows rest on, in the order in which the rows read them first."""
         order = []
         for number, (false, unknown) in enumerate(columns):
-            told = false if truth is FALSE else unknown if truth is UNKNOWN else self.filled[number]
-            first = told & rows
+            matching = false if truth is FALSE else unknown if truth is UNKNOWN else self.filled[number]
+            first = matching & rows
             if first:
                 order.append(((first & -first).bit_length(), number))
         return [number for _, number in sorted(order)]

@@ -74,10 +74,10 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
     if (finding.outcome != "false" and not if_it_applies) or finding.error:
         return ()
     asked = finding.clause, finding.pack.matrices, finding.explainer.deployment
-    told = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*asked)]
-    told += [] if if_it_applies else [(_near(row), row.item) for row in near_rows(*asked)]
+    rows = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*asked)]
+    rows += [] if if_it_applies else [(_near(row), row.item) for row in near_rows(*asked)]
     items: dict[str, list[str]] = {}
-    for text, item in told:
+    for text, item in rows:
         items.setdefault(text, []).extend([item] if item is not None else [])
     return tuple(text + (f" ({', '.join(map(printable, names))})" if names else "") for text, names in items.items())
 
@@ -182,8 +182,8 @@ class Tally(NamedTuple):
 def tally(verdict: Verdict) -> Tally:
     """Count the findings by outcome."""
     outcomes = [finding.outcome for finding in verdict.opened_findings]
-    told = Tally(*(outcomes.count(outcome) for outcome in ("true", "false", "unknown", "not-applicable")))
-    return told._replace(not_applicable=told.not_applicable + sum(pack.clauses for pack in verdict.skipped_packs))
+    counts = Tally(*(outcomes.count(outcome) for outcome in ("true", "false", "unknown", "not-applicable")))
+    return counts._replace(not_applicable=counts.not_applicable + sum(pack.clauses for pack in verdict.skipped_packs))
 
 
 def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
