@@ -165,7 +165,7 @@ def test_the_calls_of_the_page_give_an_answer(advisor, tmp_path, monkeypatch):
         archive.add(ROOT / "examples" / "contoso-mail", "contoso-mail")
     names = {"advisor": advisor, "read_files": read_files, "read_evidence": read_evidence, "deployment": deployment_from(FENCING_OFF)}
     names["data"] = b"totem {\n  version: 2\n}\n"
-    calls = re.findall(r"(?m)^\|.*`(advisor\..*)` \|$", PAGE.read_text())
+    calls = re.findall(r"(?m)^\|.*`(advisor\..*)` \|$", PAGE.read_text().partition("## The result")[0])
 
     assert len(calls) == 5
     assert [call for call in calls if not eval(call, names).answer.headline] == []

@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from headline_rule import summary_of
 from supportable import Advisor
 from supportable.ask.reading import parse
 
@@ -151,7 +152,7 @@ def test_hearsay_never_turns_the_answer_around(words, plainly):
 def test_the_vendor_who_is_asked_answers_where_only_another_is_silent(words, status):
     """The silence of the other is noted below the headline, and its no still counts."""
     assert answer(words).status == status
-    assert status == "not-supported" or "RHEL 9 supported as a guest on VMware vSphere 8?" in answer(words).details[-1]
+    assert status == "not-supported" or "RHEL 9 supported as a guest on VMware vSphere 8?" in summary_of(answer(words))
 
 
 def test_a_word_that_only_begins_with_a_name_states_nothing():

@@ -35,4 +35,4 @@ def test_init_writes_no_file_that_is_there(command, tmp_path):
     runs = [command("init", "rhel ha", "-o", file) for _ in range(2)]
 
     assert [run.returncode for run in runs] == [0, 2]
-    assert "is there already" in runs[1].stderr and file.read_text().startswith("# What is not written")
+    assert "already exists" in runs[1].stderr and file.read_text().startswith("# An omitted field")

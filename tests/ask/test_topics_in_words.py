@@ -98,8 +98,8 @@ def test_unrecognised_words_are_noted_in_the_saved_file():
     ],
 )
 def test_the_headline_holds_what_was_asked_for(words, said):
-    """A condition, a limit, a day or the rule that waits is in the headline."""
-    assert said in answer(words).headline
+    """A condition, a limit, a day or the rule that waits is in the headline or directly below it."""
+    assert said in summary_of(answer(words))
 
 
 @pytest.mark.parametrize(

@@ -106,22 +106,22 @@ def test_what_is_not_known_and_how_to_get_it():
     """The deciding set comes before the clauses that are open, each fact with how to get it."""
     page = Page(html.render(undecided())).text
 
-    assert page.index("These 2 answers settle it") < page.index("If it fails")
+    assert page.index("These 2 facts decide the result") < page.index("If it fails")
     assert "look the complete system up in the catalogue" in page
 
 
 def test_contradictions_errors_and_the_lack_of_packs_are_shown():
     """A contradiction names the rule that chose, a clause that raised shows its error, and no pack is said to be no pack."""
     assert "takes precedence (later document): DOC2 is five years younger." in Page(html.render(contradicting())).text
-    assert "The clause could not be evaluated: KeyError: 'gone'" in Page(html.render(failing_clause())).text
-    assert "No pack was asked." in Page(html.render(nothing_asked())).text
+    assert "The rule could not be evaluated: KeyError: 'gone'" in Page(html.render(failing_clause())).text
+    assert "No policy pack was selected." in Page(html.render(nothing_asked())).text
 
 
 def test_many_places_fold():
     """64 nodes with one value are one line that unfolds to all 64 places."""
     page = Page(html.render(many_nodes()))
 
-    assert "64 places, from NODE00 to NODE63" in page.text
+    assert "64 locations, from NODE00 to NODE63" in page.text
     assert all(f"NODE{number:02} mail.yaml:{10 + number}" in page.text for number in range(64))
 
 

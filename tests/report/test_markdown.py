@@ -57,7 +57,7 @@ def test_the_deciding_set_and_how_to_get_it_are_said():
     """An undecided verdict names the facts that decide it and how to get each."""
     page = markdown.render(undecided())
 
-    assert "These 2 answers settle it:" in page
+    assert "These 2 facts decide the result:" in page
     assert "nodes.domain_role` of `B`" in page
     assert "to find out: `Get-CimInstance Win32_ComputerSystem | Export-Clixml` (DomainRole)" in page
 

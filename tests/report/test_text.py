@@ -37,7 +37,7 @@ def test_evidence_that_tells_nothing_gets_a_short_answer(form):
     """Without any fact there is nothing to check: no clause, duty or advice is shown, and what was not read is."""
     page = form.render(nothing_known())
 
-    assert "nothing to check: no fact was read" in page.lower()
+    assert "nothing to check: no facts were found" in page.lower()
     assert "notes.txt" in page
     assert "doc1" not in page
     assert (standing(nothing_known(), "full"), standing(nothing_known(), "unsupported")) == ("nothing", "nothing")

@@ -48,7 +48,7 @@ def test_most_failures_of_a_life_cycle_are_endings():
 def test_without_a_day_nothing_is_said_of_what_depends_on_the_day():
     """Every clause that asks a table with dates is set aside with the reason, and none other."""
     chosen = select(LIFE_CYCLES)
-    aside = {name for name, reason in chosen.set_aside if "no day to judge for" in reason}
+    aside = {name for name, reason in chosen.set_aside if "no date was given" in reason}
 
     timeless = {
         "exchange-build-numbers.announced",

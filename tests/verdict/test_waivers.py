@@ -88,14 +88,14 @@ def test_each_reason_not_to_count_is_found(pack):
     day = Question(as_of="2026-06-30", known="2026-06-30")
     cases = {
         "": good,
-        "no clause of this name": good._replace(clause="no.such-clause"),
-        "cannot except anybody": good._replace(issuer="veritas"),
-        "lowers no level": good._replace(clause=duty.id),
+        "no rule with this id": good._replace(clause="no.such-clause"),
+        "cannot waive a rule": good._replace(issuer="veritas"),
+        "does not affect the support level": good._replace(clause=duty.id),
         "it was granted for mail-2": good._replace(deployments=("mail-2",)),
         "granted on 2026-07-01": good._replace(granted="2026-07-01"),
-        "it ended": good._replace(until="2026-06-29Z", ending=ending("2026-06-29Z")),
+        "it expired": good._replace(until="2026-06-29Z", ending=ending("2026-06-29Z")),
         "is not a support tier of": good._replace(leaves="made-up"),
-        "the clause has changed": good._replace(clause_digest="123456789abc"),
+        "the rule has changed": good._replace(clause_digest="123456789abc"),
     }
 
     found = status_of(cases.values(), [pack], "mail-1", day)
