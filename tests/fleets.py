@@ -166,7 +166,13 @@ def every_construct() -> Pack:
     conditions += [made for matrix in matrices for made in _below("nodes")(InMatrix(matrix.id))]
     kinds = ["requirement", "recommendation", "statement"]
     clauses = tuple(
-        clause(number, kinds[number % 7 % 3], condition, conditions[(number * 7 + 3) % len(conditions)], ["middle", "other", "worst"][number % 3])
+        clause(
+            number,
+            kinds[number % 7 % 3],
+            condition,
+            conditions[(number * 7 + 3) % len(conditions)],
+            ["middle", "other", "worst"][number % 3],
+        )
         for number, condition in enumerate(conditions)
     )
     return Pack("constructs", "issuer", "sample", "1", TIERS, (DOCUMENT,), clauses, matrices)

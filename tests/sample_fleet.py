@@ -39,7 +39,8 @@ def write_sample(folder: Path, clusters: int = CLUSTERS) -> tuple[Path, Path]:
         rows.writerow(["cluster", "host", "product", "os", "service", "listed", "sp", "role"])
         for number in range(clusters):
             whole = [
-                made.choice(choices) for choices in (PRODUCTS, ["MSCS", "Veritas Cluster Server", "mscs", ""], ["yes", "parts", ""], ["", "1", "2"])
+                made.choice(choices)
+                for choices in (PRODUCTS, ["MSCS", "Veritas Cluster Server", "mscs", ""], ["yes", "parts", ""], ["", "1", "2"])
             ]
             for node in range(made.randint(1, 3)):
                 own = [made.choice(SYSTEMS), made.choice(["member", "dc", "", "member"])]

@@ -15,6 +15,7 @@ SERVERS = {"server", "spark", "browser", "model"}
 TOGETHER = {
     "tests/fleet/engines/*": "Spark",
     "tests/trials/test_real_cluster.py": "real clusters",
+    "tests/serve/test_team_walk.py": "real clusters",
     "tests/evidence/collectors/test_real_nodes.py": "real clusters",
     "tests/evidence/collectors/test_real_databases.py": "real clusters",
     "tests/cli/test_same_bytes.py": "every command",

@@ -56,13 +56,17 @@ def bundle(node: str, nodes: tuple[str, ...], *, fencing: bool = True, minute: i
 class Server:
     """By default it trusts a proxy; `config` and `url` replace that."""
 
-    def __init__(self, folder: Path, *arguments: str, config: str = "", url: str = f"https://{HOST}", day: str = DAY) -> None:
+    def __init__(
+        self, folder: Path, *arguments: str, config: str = "", url: str = f"https://{HOST}", day: str = DAY, database: str = ""
+    ) -> None:
         self.folder, self.url, self._clients = folder, url, []
-        self.database = database_for(folder) or folder / "console.sqlite"
+        database = database or database_for(folder)
+        self.database = database or folder / "console.sqlite"
+        self.data_options = ("--data", folder, "--database", database)
         folder.with_name("secret").write_text(SECRET)
         file = folder.with_suffix(".yaml")
         file.write_text(config or "sign_in: {proxy: {secret_file: secret}}" + ACCESS)
-        self.process = serve(folder, "--url", url, "--config", str(file), *arguments, day=day, database=database_for(folder))
+        self.process = serve(folder, "--url", url, "--config", str(file), *arguments, day=day, database=database)
         listening = re.search(r"127\.0\.0\.1:\d+", self.process.stdout.readline())
         assert listening, self.log()
         self.address = f"http://{listening[0]}"

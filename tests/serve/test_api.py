@@ -3,6 +3,7 @@
 import hashlib
 import io
 import json
+import re
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 
@@ -12,6 +13,7 @@ from openapi_spec_validator import validate
 from running_console import DAY, FENCING_OFF, INVENTORY, MAIL, MENDED, Console
 from supportable import Advisor, read_files
 from supportable.serve.entries import ENTRIES
+from team_server import bundle
 
 SQL = "SQL Server 2019 availability group on Windows Server 2016"
 
@@ -38,11 +40,16 @@ def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(c
     ids["system"] = api.get("/systems", params={"fleet": "tour"}).json()["items"][0]["id"]
     api.post(f"/systems/{ids['system']}/deployment")
 
+    reporting = console.pages.post("/access", data={"name": "node", "may": "send", "deployment": "reporting"}).text
+    node, auditor = {"authorization": f"Bearer {re.search(r'sup_[-0-9A-Za-z_]+', reporting)[0]}"}, console.bearer("audit")
+    console.anybody.post("/api/v1/reports", content=bundle("n1", ("n1", "n2")), headers=node)
+
     before = [one.read_bytes() for one in sorted(console.folder.glob("*.sqlite"))]
     asked = api.post("/judgements", json={"words": "RHEL 9 Pacemaker, fencing off", "full": True}).json()
     console.anybody.get("/healthz").raise_for_status()
+    api.get("/audit-log", headers=auditor)
     for path, operations in document["paths"].items():
-        if "get" in operations and not path.endswith(("/export", "/healthz")):
+        if "get" in operations and not path.endswith(("/export", "/healthz", "/audit-log")):
             console.ready(path.partition("{tenant}")[2].format(clause=asked["answer"]["findings"][0]["clause"], **ids)).raise_for_status()
     for page in ("/", "/systems", "/changes", "/deployments", "/calendar", case, f"{case}/hand-over", f"{case}/letter", "/access"):
         console.pages.get(page).raise_for_status()

@@ -72,9 +72,9 @@ def read_config(file: Path) -> Settings:
     elif not problems:
         problems.append(Problem("the configuration is empty", Place(str(file)), "docs/team.md has an example"))
     if problems:
-        error = UsageError(problems[0].message)
-        error.problems = tuple(problems)
-        raise error
+        invalid = UsageError(problems[0].message)
+        invalid.problems = tuple(problems)
+        raise invalid
     return settings
 
 

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from supportable.errors import reason_of
 from supportable.files.addresses import address_problem
+from supportable.files.secret_files import secret_text
 from supportable.files.yaml_checks import Problems, known_keys, needed, place_of
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
@@ -58,12 +59,12 @@ def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) ->
     if not name:
         return ""
     try:
-        found = (Path(place.file).parent / name).read_bytes().decode("utf-8-sig").strip()
+        found = secret_text((Path(place.file).parent / name).read_bytes())
     except (OSError, ValueError) as error:
-        why = reason_of(error) if isinstance(error, OSError) else "it is not UTF-8 text"
+        why = reason_of(error) if isinstance(error, OSError) else "its name is not valid"
         problems.say(f"the file of `{key}` cannot be read: {why}", place, "give the path of a file that holds only the secret")
         return ""
-    if len(found) < shortest or re.search(r"[\0-\x1f]", found):
-        wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line"
+    if len(found) < shortest or re.search(r"[\0-\x1f\ufffd]", found):
+        wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line of text"
         problems.say(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
     return found

@@ -2,69 +2,16 @@
 
 from __future__ import annotations
 
-import os
 import re
-import subprocess
-import sys
-import time
 from pathlib import Path
 
 import pytest
 
 from prerequisites import program
-from real_cluster import SYSTEM, alone, cluster_script
+from real_cluster import COMMAND, Cluster, alone, cluster_script
 from supportable.checking import read_evidence
 from supportable.evidence.read import Reading
 from supportable.facts.fact import Known, Unknown
-
-COMMAND = Path(sys.executable).parent / "supportable"
-
-
-class Cluster:
-    """The cluster: commands on its nodes, its links, and bundles from all of it."""
-
-    def __init__(self, script: Path, folder: Path) -> None:
-        self.script, self.folder = script, folder
-        self.environment = {
-            **os.environ,
-            "PATH": f"{os.environ['PATH']}:{SYSTEM}",
-            "SUPPORTABLE_LAB": str(folder / "state"),
-        }
-
-    def run(self, *arguments: object, check: bool = True) -> str:
-        done = subprocess.run(
-            [self.script, *map(str, arguments)], env=self.environment, capture_output=True, text=True, timeout=90, check=False
-        )
-        assert done.returncode == 0 or not check, (arguments, done.stdout, done.stderr)
-        return done.stdout
-
-    def wait(self, node: int, wanted: str) -> None:
-        """Wait until `crm_mon` on a node shows a text."""
-        for _ in range(120):
-            if re.search(wanted, self.run("on", node, "crm_mon", "-1", check=False)):
-                return
-            time.sleep(0.25)
-        pytest.fail(f"node {node} never showed {wanted}: {self.run('on', node, 'crm_mon', '-1', check=False)}")
-
-    def fence(self, enabled: bool) -> None:
-        self.run("on", 1, "crm_attribute", "--name", "stonith-enabled", "--update", str(enabled).lower())
-
-    def link(self, node: int, state: str) -> None:
-        subprocess.run(["ip", "link", "set", f"labv{node}", state], env=self.environment, check=True, timeout=10)
-
-    def collect(self, name: str, *nodes: int) -> list[Path]:
-        """Collect on these nodes at once; return their bundles."""
-        places = [self.folder / f"{name}-{node}.tar.gz" for node in nodes]
-        running = [
-            subprocess.Popen(
-                [self.script, "on", str(node), COMMAND, "collect", "-o", place], env=self.environment, stdout=subprocess.PIPE, text=True
-            )
-            for node, place in zip(nodes, places, strict=True)
-        ]
-        for process in running:
-            told, _ = process.communicate(timeout=60)
-            assert process.returncode in (0, 10), told
-        return places
 
 
 @pytest.fixture(scope="module")

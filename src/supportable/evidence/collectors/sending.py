@@ -16,6 +16,7 @@ from urllib.request import HTTPRedirectHandler, ProxyHandler, Request, build_ope
 
 from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.files.addresses import address_problem, origin_of
+from supportable.files.secret_files import secret_text
 
 TOKEN_FILE = "/etc/supportable/token"  # noqa: S105 - a path
 TOKEN_VARIABLE = "SUPPORTABLE_TOKEN"  # noqa: S105 - a name
@@ -51,10 +52,9 @@ def read_token(file: str | None, environment: Mapping[str, str]) -> str:
     if not token:
         source = f"`{file or TOKEN_FILE}`"
         try:
-            data = Path(file or TOKEN_FILE).read_bytes()
+            token = secret_text(Path(file or TOKEN_FILE).read_bytes())
         except OSError as error:
             raise UsageError(f"the token cannot be read from {source}: {reason_of(error)}", None, hint) from None
-        token = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig", "replace")
     if not re.fullmatch(r"sup_[A-Za-z0-9_-]+", token.strip()):
         raise UsageError(f"{source} does not hold a token", None, f"a token is one word that begins with `sup_`; {hint}")
     return token.strip()

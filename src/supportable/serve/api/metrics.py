@@ -17,6 +17,7 @@ from supportable.serve.kept import selection
 from supportable.serve.kept.answers import NO_OWNER
 from supportable.serve.kept.selection import Where
 from supportable.serve.kept.summaries import END, STATUSES, term
+from supportable.serve.notify import outbox
 from supportable.serve.refusals import missing_package
 from supportable.serve.web.calls import METRICS, Call, Route
 
@@ -45,7 +46,8 @@ def _next_ends(call: Call) -> Iterator[tuple[str, int]]:
 
 
 def _ages(call: Call) -> Iterator[Metric]:
-    where = Where("d.tenant = ?", call.who.tenant).among("coalesce(nullif(d.owner, ''), '" + NO_OWNER + "')", call.who.owners)
+    owners = None if call.who.owners is None else ["" if owner == NO_OWNER else owner for owner in call.who.owners]
+    where = Where("d.tenant = ?", call.who.tenant).among("d.owner", owners)
     nodes = call.database.rows(
         f"""SELECT d.owner, d.id, n.node, n.heard_at FROM node_reports n JOIN deployments d ON d.tenant = n.tenant AND d.id = n.deployment
         WHERE {where} ORDER BY 2, 3""",
@@ -75,6 +77,7 @@ def _collect(call: Call) -> Iterator[Metric]:
     if call.who.owners is None:
         exports = ((fleet["id"], _age(fleet["at"])) for fleet in fleets.listed(call))
         yield _gauge("fleet_export_age_seconds", "Time since a fleet's export was uploaded.", ("fleet",), exports)
+        yield _gauge("notifications", "Messages in the outbox, by state.", ("state",), outbox.counts(call.database).items())
 
 
 def _metrics(call: Call) -> Response:

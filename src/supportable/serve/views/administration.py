@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from starlette.responses import Response
 
+from supportable.pages.words import counted
 from supportable.serve.access import audit, people
 from supportable.serve.api.audit import FILTER
+from supportable.serve.notify import outbox
 from supportable.serve.refusals import not_found
 from supportable.serve.views.frame import ROWS, go_to, show
 from supportable.serve.web.calls import Call, Route, address
-from supportable.serve.web.inputs import Input
+from supportable.serve.web.inputs import Input, worded
 
 
 def _people(call: Call) -> Response:
@@ -32,7 +34,25 @@ def _audit(call: Call) -> Response:
     return show(call, "audit", entries=entries[:ROWS], following=following, fields=FILTER)
 
 
+def _messages(call: Call) -> Response:
+    messages = outbox.recent(call.database, **call.given, limit=ROWS + 1)
+    following = address("access", "messages", state=call["state"], before=messages[ROWS - 1].id) if messages[ROWS:] else ""
+    values = {"counts": outbox.counts(call.database), "is_configured": call.console.settings.notifications is not None}
+    return show(call, "messages", messages=messages[:ROWS], following=following, **values)
+
+
+def _settle(call: Call) -> Response:
+    is_retry = call["action"] == "retry"
+    count = counted((outbox.retry if is_retry else outbox.discard)(call.database), "message")
+    call.audit(audit.CHANGE if is_retry else audit.DELETION, f"Queued {count} again" if is_retry else f"Discarded {count} that had failed")
+    return go_to("access", "messages")
+
+
+_STATE = Input("state", "State", choices=worded((outbox.PENDING, outbox.SENT, outbox.FAILED)))
+_ACTION = Input("action", "Action", required=True, choices=worded(("retry", "discard")))
 ROUTES = (
+    Route("GET /access/messages", _messages, (_STATE, Input("before", "Message", most=80)), needs="manage"),
+    Route("POST /access/messages", _settle, (_ACTION,), needs="manage"),
     Route("GET /access/people", _people, needs="manage"),
     Route("POST /access/people", _end_access, (Input("name", "Person", required=True),), needs="manage"),
     Route("GET /access/audit", _audit, (*FILTER, Input("after", "Entry", most=40)), needs="audit"),
