@@ -136,11 +136,11 @@ def test_the_verdict_comes_out_as_it_was_when_the_policy_has_changed(command, tm
     (pack / "clauses" / "d1.yaml").write_text(clause.replace("SERVICE", "veritas-cluster-server"))
     store = {"SUPPORTABLE_STORE": str(tmp_path / "c.sqlite")}
     opened = command("case", "open", STORIES / "mail.yaml", "--issue", "x", "--pack", pack, "--document", "D1", **store)
-    assert "example: FULL" in opened.stdout, opened.stderr
+    assert "Example: FULL" in opened.stdout, opened.stderr
 
     (pack / "clauses" / "d1.yaml").write_text(clause.replace("SERVICE", "mscs"))
 
-    assert "example: FULL" in command("case", "next", "contoso-mail-1", **store).stdout
+    assert "Example: FULL" in command("case", "next", "contoso-mail-1", **store).stdout
     assert command("case", "verify", "contoso-mail-1", **store).returncode == 0
 
 

@@ -172,7 +172,7 @@ def test_every_kind_of_component_can_be_rehearsed(typed, tmp_path):
         ("open d.yaml --issue y --component Acme --kind toaster", "`toaster` is not a kind of component"),
         ("open d.yaml --issue y --component WSFC", "is not a third-party component in a case with Microsoft"),
         ("open missing file.yaml --issue y", "missing"),
-        ("open something else --issue y", "names no file and no system"),
+        ("open something else --issue y", "is neither a file nor a description of a system"),
         ("next c --component sophos", "has no component `sophos`"),
         ("act c microsoft refer-to-hypervisor-vendor", ""),
     ],

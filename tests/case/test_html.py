@@ -18,7 +18,7 @@ from supportable.case.acts import ACTS
 from supportable.case.casework import Opening
 from supportable.case.commands import Close, Perform, Record, Try
 from supportable.case.reports import reporter
-from supportable.case.text import event_words, party_name
+from supportable.case.words import event_words, party_name
 from supportable.pages.words import printable
 from supportable.policy.question import Question
 from supportable.trials.decision import Goal, plan

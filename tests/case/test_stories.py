@@ -1,6 +1,6 @@
 """Transcripts of complete cases, run step by step with the real command.
 
-A story is a text file in `tests/scenarios/cases`. Lines that begin with `# ` describe it; lines that begin with `$ supportable` are run, and
+A story is a text file in `tests/scenarios/cases`. Lines that begin with `# ` describe it; those with `$ supportable` are run, and
 what the command prints stands below, `[exit N]` after it where it is not 0. After each step that records something, lines that begin with
 `| ` say in short what `next` and `conduct` answer at that moment. `UPDATE_GOLDEN=1` rewrites the answers, for a reviewer to read.
 """

@@ -187,20 +187,20 @@ def test_a_typo_and_a_silent_deployment(tmp_path, capsys):
 
 
 def test_explain_says_whether_a_clause_is_in_force_and_which_rows_count(capsys):
-    """`explain` names the document that was not published yet, and says of each row with dates how it stands."""
+    """`explain` names the document that was not published yet, and shows the status of each dated row."""
     clause = "endoflife-windows-server.windows"
     assert main(["explain", clause, "--as-of", "2034-10-20", "--known", "2026-07-19"]) == 0
     before = " ".join(capsys.readouterr().out.split())
-    assert "by what was published until 2026-07-19: in force" in before
-    assert "rows that count: 0, over: 2, not there: 2" in before
-    assert "not there: published on 2026-07-20" in before
+    assert "with policy data as of 2026-07-19: in force" in before
+    assert "rows in force: 0, ended: 2, not in force: 2" in before
+    assert "not in force: published on 2026-07-20" in before
     assert main(["explain", clause, "--as-of", "2034-10-20", "--known", "2022-04-10"]) == 0
     early = " ".join(capsys.readouterr().out.split())
-    assert "set aside, because the document endoflife-windows-server was published 2022-04-11" in early
+    assert "not in force (document endoflife-windows-server: published 2022-04-11" in early
 
 
 def test_what_explain_says_of_rows_is_what_tables_do():
-    """A row "counts", is "over" or "not there" exactly as the table of that day has it."""
+    """A row is "in force", "ended" or "not in force" exactly as in the table for that date."""
     chance = random.Random(7)
     for pack in whole_packs((), ()):
         for matrix in (matrix for matrix in pack.matrices if matrix.dated):
@@ -208,10 +208,10 @@ def test_what_explain_says_of_rows_is_what_tables_do():
             table = matrix.on(as_of, known)
             there = {row.id: row.over for row in (*table.rows, *table.ended)}
             for row in matrix.rows:
-                word = row_standing(row, as_of, known).split(":")[0]
-                if word == "over" and not row.listed:  # a row that ruled something out until then is gone
-                    word = "not there"
-                assert word == ("not there" if row.id not in there else "over" if there[row.id] else "counts")
+                word = row_standing(row, as_of, known).split(":")[0].split(" until ")[0]
+                if word == "ended" and not row.listed:  # a row that ruled something out until then is gone
+                    word = "not in force"
+                assert word == ("not in force" if row.id not in there else "ended" if there[row.id] else "in force")
 
 
 def test_text_and_page_begin_today_and_the_past_is_one_switch_away(tmp_path, capsys):
@@ -225,12 +225,12 @@ def test_text_and_page_begin_today_and_the_past_is_one_switch_away(tmp_path, cap
     assert told == [("2032-05-31", "supported"), ("2036-05-31", "open"), (None, "not-supported")]
     shown, _, folded = make.render(found, "html").partition("<details")
     for text in (make.render(found, "text", 400), shown.partition("<main>")[2]):
-        assert text.index(headline) < text.index("18 December 2026 to 31 May 2032") and "2022" not in text and "can't say yet" not in text
+        assert text.index(headline) < text.index("18 December 2026 to 31 May 2032") and "2022" not in text and "undecided" not in text
     assert "Until 17 May 2022" in folded
     assert "Until 17 May 2022" in make.render(found, "html", past=True).partition("<details")[0]
     assert json.loads(make.render(found, "json"))["answers"][0]["until"] == "2022-05-17"
     assert re.findall(r"DTSTART;VALUE=DATE:(\d+)", make.render(found, "ics")) == ["20220518", "20320601", "20360601"]
-    assert "can't say yet" in make.render(found, "text", full=True)
+    assert "undecided" in make.render(found, "text", full=True)
     for arguments, first in (
         (["--past"], "Until 17 May 2022"),
         (["--since", "2026-01-01"], "1 January 2026 to 31 May 2032"),

@@ -183,7 +183,7 @@ def test_a_deployment_that_is_not_covered_has_no_blocking_rules(capsys, tmp_path
         ("article-2912891.no-shared-vmdk", [], "unknown rule"),
         ("article-3131111.no-live-migration", ["--to", "limited"], "limits the level to limited, so it does not block limited"),
         ("kb326919.shared-storage", ["--to", "unsupported"], "`unsupported` is not a support level to request"),
-        ("kb326919.shared-storage", ["--document", "KB32691"], "no pack holds a document `KB32691`"),
+        ("kb326919.shared-storage", ["--document", "KB32691"], "no pack contains a document `KB32691`"),
     ],
 )
 def test_a_clause_that_no_exception_helps_with_is_one_sentence_with_a_hint(clause, options, message, capsys):
@@ -220,8 +220,8 @@ def test_what_holds_or_is_unknown_or_is_no_requirement_is_not_asked_for(outcome,
         (["--why-not", "ful", "nowhere"], "`ful` is not a support level"),
         (["--why-not", "full", "nowhere"], "no such file or directory: `nowhere`"),
         (["--why-not", "full", "nowhere", "--format", "html"], "`html` is not a format"),
-        (["kb810986.own-cluster-service", "evidence"], "`evidence` means nothing for one clause"),
-        (["kb810986.own-cluster-service", "--format", "json"], "`--format` means nothing for one clause"),
+        (["kb810986.own-cluster-service", "evidence"], "`evidence` cannot be used when explaining a rule"),
+        (["kb810986.own-cluster-service", "--format", "json"], "`--format` cannot be used when explaining a rule"),
     ],
 )
 def test_a_question_that_cannot_be_is_one_sentence_with_a_hint(arguments, message, capsys):

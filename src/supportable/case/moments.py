@@ -26,8 +26,10 @@ _HINT = "use, for example, 2026-11-25, `25 Nov 2026` or `yesterday`, optionally 
 def day_typed(text: str, today: date, *, ahead: bool = True, expected: str = "date") -> str:
     """Parse a date. A weekday, or a date across New Year, is in the future if `ahead` and otherwise in the past.
 
-    >>> day_typed("2 Dec 2026", date(2026, 12, 10)), day_typed("tomorrow", date(2026, 12, 10)), day_typed("13.12.2026", date(2026, 12, 10))
-    ('2026-12-02', '2026-12-11', '2026-12-13')
+    >>> day_typed("2 Dec 2026", date(2026, 12, 10)), day_typed("tomorrow", date(2026, 12, 10))
+    ('2026-12-02', '2026-12-11')
+    >>> day_typed("13.12.2026", date(2026, 12, 10))
+    '2026-12-13'
     """
     words = " ".join(text.lower().split())
     if words in _DAYS:

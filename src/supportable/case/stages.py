@@ -25,7 +25,7 @@ _LABELS = {
     "open": "opened",
     "unrelated": "{noun} not the cause",
     "suspected": "{noun} suspected",
-    "believed": "{noun} believed to be the cause",
+    "believed": "{noun} believed at fault",
     "not reproduced": "not reproduced {where}",
     "reproduced": "reproduced {where}",
     "removal suggested": "removal suggested",

@@ -378,9 +378,8 @@ class Report:
                 lines += filled("without a receipt, a completely replaced log cannot be detected", width, 2, 2)
         for event in found.removed:
             what = ", ".join(str(number) for number in event.body["events"])
-            lines += filled(
-                f"{event.at[:10]}: names and free text in events {what} were removed: {printable(event.body['text'])}", width, 2, 4
-            )
+            why = printable(event.body["text"])
+            lines += filled(f"{event.at[:10]}: names and free text were removed: {why} (events {what})", width, 2, 4)
         lines += ["receipt:", f"  {found.number}:{found.digest}"]
         return "\n".join(lines) + "\n"
 

@@ -162,7 +162,7 @@ def event_words(event: Event) -> str:
             return f"opened: {printable(body['title'])}"
         case "acted":
             text = f": {printable(body['text'])}" if body["text"] else ""
-            return f"{party_name(body['party'], '', component)}: {printable(act_words(body['act'], component))}{text}"
+            return f"{party_name(body['party'], '', component)} action: {printable(act_words(body['act'], component))}{text}"
         case "tried":
             count, outcome = body["trials"], body["outcome"].replace("-", " ")
             times = "the issue" if count == 1 else f"in {count} trials the issue"

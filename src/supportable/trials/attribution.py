@@ -180,7 +180,7 @@ class _Search:
 
     def step(self, causes: Collection[str] | None, contradiction: str | None) -> Attributed:
         shown = None if causes is None else tuple(name for name in self.names if name in causes)
-        why = contradiction or f"the issue appears with {_listed(shown or ())} as in the subject, and not if any of them is changed"
+        why = contradiction or f"the issue appears with {_listed(shown or ())} as in the subject, and each listed component is needed"
         return Attributed(
             causes=shown,
             next=None,
