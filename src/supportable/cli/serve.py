@@ -21,6 +21,7 @@ from supportable.cli.serve_data import (
     repeated_options,
     store_arguments,
 )
+from supportable.cli.serve_notify import NOTIFY_TEST
 from supportable.cli.terminal import MET, Command, one_of, print_report, remark
 from supportable.errors import SupportableError, UsageError
 from supportable.files.installation import install_command, launch_command
@@ -45,6 +46,7 @@ def commands() -> Mapping[str, Command]:
         "start": Command("start the console; `supportable serve` alone does the same", _start_arguments, _start),
         "link": Command("print a new link that signs in once", _person_arguments, _link),
         "token": Command("print a new token for the API, a node, Prometheus or an assistant", _token_arguments, _token),
+        "notify-test": NOTIFY_TEST,
         **data_commands(),
         "site": Command("write the pages of the policies as a static site", _site_arguments, _site),
         "unit": Command("print a systemd unit that runs the console for your user", _unit_arguments, _unit, machine=True),

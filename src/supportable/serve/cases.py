@@ -95,6 +95,7 @@ def load(call: Call) -> CaseFile:
 def _kept(call: Call, case: CaseFile) -> CaseFile:
     """Keep a case that was just written for the page that follows, and return it."""
     key = (call.who.tenant, case.id)
+    call.console.notifier.wake()
     call.console.loaded_cases.forget(key)
     call.console.loaded_cases.get(key, lambda: case.about(ledger_of(case.log).component))
     return case

@@ -17,7 +17,7 @@ from supportable.serve import clock
 from supportable.serve.due_dates import DueDates
 from supportable.serve.equal_facts import EqualFacts, names_a_node
 from supportable.serve.kept import sources
-from supportable.serve.kept.answers import Judged, Storing, new_run, store_answers
+from supportable.serve.kept.answers import Judged, Storing, new_run, store_answers, stored_summary
 from supportable.serve.kept.database import Database
 from supportable.serve.kept.known import knowledge_from
 from supportable.serve.kept.sources import Basis, Source
@@ -69,6 +69,12 @@ class DeploymentAnswers:
         if digest in ("", stored.digest):
             basis, system = Basis(stored.digest, "", result.day, self._policy), Judged("", stored.name, stored.owner, 0)
             store_answers(database, source, basis, [result.summary], [system], sources.Notes(), Storing(result.due, self._notify, run))
+
+    def postpone(self, database: Database, source: Source, basis: Basis) -> None:
+        """Keep a deployment's stored answer under its current name and owner, and make it due; in the caller's transaction."""
+        stored, summary = sources.deployment(database, source.tenant, source.deployment), stored_summary(database, source)
+        system = Judged("", stored.name, stored.owner, 0)
+        store_answers(database, source, basis, [summary], [system], sources.Notes(), Storing("", self._notify))
 
     def renew(self, database: Database, due: Sequence[Source], day: str) -> Iterator[dict[Source, Problem]]:
         """Judge deployments for a date, `BATCH` of them per step and commit; yield why any of a batch could not be judged."""

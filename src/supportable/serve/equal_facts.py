@@ -57,14 +57,15 @@ class EqualFacts:
 
 
 def _facts(facts: Mapping[str, Fact], ignored: set[str]) -> Hashable:
-    return tuple(
-        [
-            (name, fact)
-            if isinstance(fact, Unknown)
-            else (name, type(fact), fact.value if isinstance(fact, Known) and name not in ignored else None, _asked(fact.sources))
-            for name, fact in facts.items()
-        ]
-    )
+    return tuple([(name, _fact(fact, is_ignored=name in ignored)) for name, fact in facts.items()])
+
+
+def _fact(fact: Fact, *, is_ignored: bool) -> Hashable:
+    if isinstance(fact, Unknown):
+        return fact
+    if isinstance(fact, Known):
+        return Known if is_ignored else (fact.value, _asked(fact.sources))
+    return _asked(fact.sources)
 
 
 def names_a_node(summary: Summary, deployment: Deployment) -> bool:

@@ -9,20 +9,23 @@ from __future__ import annotations
 
 import logging
 import os
+import signal
 import socket
 import subprocess
 import sys
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from threading import Event, Thread
+
+import uvicorn
 
 from supportable.advisor import Advisor
 from supportable.policy.load import whole_packs
 from supportable.policy.question import Question
 from supportable.policy.updates import readable_folder, updates_folder
 
-WATCH_S, SETTLE_S, TRIAL_S = 10.0, 1.0, 600
+WATCH_S, SETTLE_S, TRIAL_S, FINISH_S = 10.0, 1.0, 600, 60
 _TRIAL, _LISTENER = "SUPPORTABLE_SERVE_TRIAL", "SUPPORTABLE_SERVE_LISTENER"
 _log = logging.getLogger("supportable.serve")
 
@@ -37,8 +40,7 @@ def run_trial(question: Question) -> bool:
     return True
 
 
-def inherited_listener() -> socket.socket | None:
-    """Return the socket that this process listened on before it restarted, if it did."""
+def _inherited_listener() -> socket.socket | None:
     if not (number := os.environ.pop(_LISTENER, "")):
         return None
     listener = socket.socket(fileno=int(number))
@@ -51,24 +53,34 @@ def _command() -> list[str]:
 
 
 class PolicyWatch:
-    """Watches the folder of updates and the folders of packs."""
+    """Watches the folder of updates and the folders of packs. The restart happens when its `with` block ends.
+
+    `inherited` is the socket that this process listened on before it restarted, if it did.
+    """
 
     def __init__(self, packs: Sequence[Path | str]) -> None:
         self._packs, self._updates = [Path(pack) for pack in packs], updates_folder(os.environ)
         self._seen, self._stopped = self._stamps(), Event()
         self._listener: int | None = None
+        self.inherited = _inherited_listener()
 
-    def start(self, listener: socket.socket, stop_serving: Callable[[], None]) -> None:
-        """Start watching; `stop_serving` is called once new policies have passed the trial."""
-        Thread(target=self._watch, args=(listener, stop_serving), daemon=True).start()
+    def start(self, listener: socket.socket, server: uvicorn.Server) -> None:
+        """Start watching, and make SIGINT and SIGTERM stop the server for good."""
 
-    def cancel(self) -> None:
-        """Do not restart: the server was told to stop."""
-        self._stopped.set()
+        def stop(*_: object) -> None:
+            self._stopped.set()
+            server.should_exit = True
 
-    def restart_if_due(self) -> None:
-        """Replace this process by a new server if the policies have changed. Call it after everything else was closed."""
-        if self._listener is not None and not self._stopped.is_set():
+        for number in (signal.SIGINT, signal.SIGTERM):
+            # uvicorn raises the signal again once it has stopped, which must not count as a failure.
+            signal.signal(number, stop)
+        Thread(target=self._watch, args=(listener, server), daemon=True).start()
+
+    def __enter__(self) -> PolicyWatch:
+        return self
+
+    def __exit__(self, error: object, *_: object) -> None:
+        if error is None and self._listener is not None and not self._stopped.is_set():
             sys.stdout.flush()
             os.set_inheritable(self._listener, True)
             os.execve(sys.executable, _command(), {**os.environ, _LISTENER: str(self._listener)})  # noqa: S606 - our own command line
@@ -84,7 +96,7 @@ class PolicyWatch:
                         stamps[file] = (status.st_mtime_ns, status.st_size)
         return stamps
 
-    def _watch(self, listener: socket.socket, stop_serving: Callable[[], None]) -> None:
+    def _watch(self, listener: socket.socket, server: uvicorn.Server) -> None:
         while not self._stopped.wait(WATCH_S):
             stamps = self._stamps()
             if stamps == self._seen or self._stopped.wait(SETTLE_S) or stamps != self._stamps():
@@ -95,7 +107,7 @@ class PolicyWatch:
             elif stamps == self._stamps() and not self._stopped.is_set():
                 _log.warning("the policies have changed: the console restarts to use them")
                 self._listener = os.dup(listener.fileno())
-                stop_serving()
+                server.config.timeout_graceful_shutdown, server.should_exit = FINISH_S, True
                 return
 
     def _trial(self) -> str:

@@ -1,14 +1,15 @@
-"""`Renewal`: keeps the stored answers current while facts, the day and the policies change.
+"""Keeps the stored answers current when facts, the date or the policies change.
 
-There is no queue: what has to be done is found by comparing what each source was judged from with what holds now, so a crash loses
-nothing. One thread looks when it is woken, and every minute; it judges deployments itself, and has fleets judged by workers.
+There is no queue. The work is found by comparing what each source was judged from with what holds now, so a crash loses nothing. One
+thread checks for work when it is woken and at intervals. It judges deployments itself, and has fleets judged by workers. On a new date,
+only the answers that are due are judged again (`due_dates.py`). For several servers, see `cooperation.py`.
 """
 
 from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import Future
 from functools import partial
 from hashlib import sha256
@@ -20,6 +21,7 @@ from supportable.advisor import Advice, Advisor
 from supportable.errors import Problem, SupportableError
 from supportable.files.cache import PACKAGE
 from supportable.policy.question import Question
+from supportable.serve.cooperation import Agreed, Agreement, BackgroundLock, is_agreed, share_failures, shared_failures
 from supportable.serve.deployment_answers import BATCH, DeploymentAnswers
 from supportable.serve.kept import due, sources
 from supportable.serve.kept.answers import Storing
@@ -32,12 +34,14 @@ from supportable.serve.work.fleet_answers import renew_fleet
 from supportable.serve.work.workers import AT_ONCE, Limits, Progress, Workers
 
 JUDGING = Limits(time_s=3_600, memory_mb=2_000)
-LOOK_S = 60
+CHECK_S, SHARED_CHECK_S, WAITING_CHECK_S = 60.0, 5.0, 1.0
+"""The interval between checks: alone, with a database that other servers can change, and while another server does the work."""
+RETRY_S = 60
 _log = logging.getLogger("supportable.serve")
 
 
 class Pending(NamedTuple):
-    """A fleet, or the deployments (`fleet` is empty), whose answers are not current: how far that has come, or why it failed."""
+    """A fleet, or the deployments (`fleet` is empty), whose answers are not current: the progress, or why judging failed."""
 
     fleet: str
     progress: str
@@ -48,36 +52,40 @@ class _Job(NamedTuple):
     basis: Basis
     progress: Progress
     future: Future[None]
-    begun: float
+    started: float
 
 
 def policy_digest(packs: Iterable[Path | str]) -> str:
-    """Return a digest of all that answers follow from besides facts and day: the program with its packs, and further packs."""
+    """Return a digest of what answers depend on besides facts and the date: the program with its packs, and further packs."""
     digest = sha256()
     for folder in (PACKAGE, *map(Path, packs)):
-        for file in sorted(one for one in folder.rglob("*") if one.suffix in (".yaml", ".py", ".txt") and one.is_file()):
+        for file in sorted(path for path in folder.rglob("*") if path.suffix in (".yaml", ".py", ".txt") and path.is_file()):
             digest.update(sha256(file.read_bytes()).digest())
     return digest.hexdigest()[:16]
 
 
 class Renewal:
-    """One for a server; any thread may use it."""
+    """One for a server; any thread may use it. With `notify`, changed answers and reminders are recorded as events."""
 
     def __init__(self, folder: Folder, advisor: Advisor, question: Callable[[], Question], *, notify: bool = False) -> None:
         self._folder, self._question, self._notify = folder, question, notify
         self.policy = policy_digest(question().packs)
         self._answers = DeploymentAnswers(advisor, self.policy, notify=notify)
+        self._agreement, self._lock = Agreement(self.policy), BackgroundLock(folder, "judging")
         self._workers, self._thread = Workers(folder.scratch, JUDGING), Thread(target=self._run, daemon=True)
         self._changed = Condition()
-        self._woken, self._looking, self._stopped, self._since = True, False, False, time.monotonic()
-        self._day = ""
+        self._woken, self._checking, self._stopped, self._woken_at = True, False, False, time.monotonic()
+        self._checked_day, self._agreed, self._elsewhere, self._last_error = "", Agreed("", ""), False, ""
+        self._stale: dict[KeptFleet, Basis] = {}
         self._jobs: dict[Source, _Job] = {}
-        self._waiting: list[Source] = []
-        self._left: list[Source] = []
+        self._waiting_fleets: list[Source] = []
+        self._waiting_deployments: Sequence[Source] = ()
         self._failed: dict[Source, tuple[Problem, ...]] = {}
 
     def start(self) -> None:
-        """Begin to renew what is not current."""
+        """Start the thread."""
+        with open_database(self._folder.database) as database:
+            self._agreement.join(database, self._question().as_of)
         self._thread.start()
 
     def stop(self) -> None:
@@ -85,99 +93,167 @@ class Renewal:
         self._stopped = True
         self.wake()
         self._workers.stop()
+        self._lock.release()
 
     def wake(self) -> None:
-        """Have the sources looked at. A request may call this before it commits: the look waits for the database."""
+        """Check for work now. A request may call this before it commits, because the check waits for the database."""
         with self._changed:
-            self._woken, self._since = True, time.monotonic()
+            self._woken, self._woken_at = True, time.monotonic()
             self._changed.notify_all()
 
-    def pending(self, tenant: str, *, wait_s: float = 0) -> list[Pending]:
-        """Return what is not current. Work that began less than `wait_s` ago is waited for until then, for most is short."""
+    def pending(self, tenant: str, *, wait_s: float = 0, database: Database | None = None) -> list[Pending]:
+        """Return what is not current. Most work is short, so work that began less than `wait_s` ago is waited for until then.
+
+        With the request's `database`, a fleet that was just changed through another server is noticed at once.
+        """
+        if database and database.is_shared and self._checked_day and self._stale_fleets(database, self._agreed) != self._stale:
+            self.wake()
         with self._changed:
-            if self._day != self._question().as_of and not (self._woken or self._looking):
+            if self._checked_day != self._question().as_of and not (self._woken or self._checking):
                 self.wake()
-            self._changed.wait_for(self._is_idle, max(0, self._since + wait_s - time.monotonic()))
-            # Without this, an upload that was not looked at yet would seem to have no systems.
-            self._changed.wait_for(lambda: not (self._woken or self._looking) or bool(self._waiting or self._left), 1)
-            jobs = {source: job for source, job in self._jobs.items() if not job.future.done()}
-            waiting = [source for source in self._waiting if source.tenant == tenant]
-            left = sum(source.tenant == tenant for source in self._left)
-            return [
-                *(Pending(source.fleet, job.progress.text or "starting") for source, job in jobs.items() if source.tenant == tenant),
-                *(Pending(source.fleet, "waiting for other fleets") for source in waiting),
-                *([Pending("", f"{left} left")] if left else []),
-                *(Pending(source.fleet, "", problems) for source, problems in self._failed.items() if source.tenant == tenant),
+            self._changed.wait_for(self._is_idle, max(0, self._woken_at + wait_s - time.monotonic()))
+            # Without this, an upload that no check has seen yet would seem to have no systems.
+            self._changed.wait_for(lambda: not (self._woken or self._checking) or bool(self._waiting_deployments), 1)
+            waiting = "on another server" if self._elsewhere else "waiting for other fleets"
+            found = [
+                *((source, job.progress.text or "starting", ()) for source, job in self._jobs.items() if not job.future.done()),
+                *((source, waiting, ()) for source in self._waiting_fleets),
+                *((source, "", problems) for source, problems in self._failed.items()),
             ]
+            left = sum(source.tenant == tenant for source in self._waiting_deployments)
+        own = [Pending(source.fleet, progress, problems) for source, progress, problems in found if source.tenant == tenant]
+        return [*own, Pending("", f"{left} left")] if left else own
 
     def store_deployment(self, database: Database, tenant: str, deployment: str, advice: Advice) -> None:
-        """Store the answer for the last reading of a deployment, in the caller's transaction."""
-        self._answers.store(database, Source(tenant, deployment=deployment), self._answers.result_of(advice))
+        """Store the answer for the last reading of a deployment, in the caller's transaction.
+
+        If this server's policies or date are not the agreed ones, the stored answer stays until a server judges it that may.
+        """
+        source, day = Source(tenant, deployment=deployment), advice.judgement.as_of
+        database.begin()
+        before = sources.basis_of(database, source)
+        if before is None or (before.day <= day and is_agreed(database, Agreed(self.policy, day))):
+            self._answers.store(database, source, self._answers.result_of(advice))
+        else:
+            self._answers.postpone(database, source, before)
+            self.wake()
+
+    def check(self, *, woken: bool = True) -> None:
+        """Judge the deployments that are due, and start the work on fleets. Only one thread may call it."""
+        with open_database(self._folder.database) as database:
+            agreed, may_judge = self._agreement.current(database, self._question().as_of)
+            finished = self._finished_jobs()
+            if woken:
+                database.begin()
+            if may_judge:
+                due.move_on(database, agreed.day, agreed.policy)
+            stale, deployments = self._stale_fleets(database, agreed), due.deployments_due(database, agreed.day, agreed.policy)
+            database.commit()
+            if may_judge and (not (stale or deployments) or self._lock.acquire()):
+                self._judge(database, agreed, stale, deployments, finished)
+            else:
+                self._leave_to_others(database, agreed, stale, deployments)
 
     def _is_idle(self) -> bool:
-        return not (self._woken or self._looking or self._waiting) and all(job.future.done() for job in self._jobs.values())
+        busy = self._woken or self._checking or self._waiting_fleets or self._waiting_deployments
+        return not busy and all(job.future.done() for job in self._jobs.values())
 
     def _run(self) -> None:
         while not self._stopped:
+            interval = WAITING_CHECK_S if self._elsewhere else SHARED_CHECK_S if self._folder.url else CHECK_S
             with self._changed:
-                self._changed.wait_for(lambda: self._woken, LOOK_S)
-                self._woken, self._looking, self._day = False, True, self._question().as_of
+                woken = self._changed.wait_for(lambda: self._woken, interval)
+                self._woken, self._checking, self._checked_day = False, True, self._question().as_of
             try:
-                with open_database(self._folder.database) as database:
-                    self._look(database)
-            except (SupportableError, OSError) as error:
-                _log.warning("answers could not be renewed: %s", refusal_of(error).message)
-            except Exception:
                 if not self._stopped:
-                    _log.exception("answers could not be renewed")
+                    self.check(woken=woken)
+                self._last_error = ""
+            except Exception as error:
+                self._log_once(error)
+            if all(job.future.done() for job in self._jobs.values()):
+                self._lock.release()
             with self._changed:
-                self._looking, self._left = False, []
+                self._checking, self._waiting_deployments = False, self._waiting_deployments if self._elsewhere else ()
                 self._changed.notify_all()
 
-    def _look(self, database: Database) -> None:
-        question, done = self._question(), {source for source, job in self._jobs.items() if job.future.done()}
-        database.begin()
-        due.move_on(database, question.as_of, self.policy)
-        fleets = {fleet: fleet.basis(question.as_of, self.policy) for fleet in sources.fleets(database, self._folder.database)}
-        stale = {fleet: basis for fleet, basis in fleets.items() if sources.basis_of(database, fleet.source) != basis}
-        deployments = due.deployments_due(database, question.as_of, self.policy)
-        database.commit()
+    def _log_once(self, error: Exception) -> None:
+        expected = refusal_of(error).message if isinstance(error, SupportableError | OSError) else ""
+        if not self._stopped and repr(error) != self._last_error:
+            _log.warning("the answers could not be updated: %s", expected or error, exc_info=not expected)
+        self._last_error = repr(error)
+
+    def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[KeptFleet, Basis]:
+        wanted = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.fleets(database, self._folder.database)}
+        return {fleet: basis for fleet, basis in wanted.items() if sources.basis_of(database, fleet.source) != basis}
+
+    def _leave_to_others(self, database: Database, agreed: Agreed, stale: dict[KeptFleet, Basis], deployments: Sequence[Source]) -> None:
+        """Note for the pages what another server has to do, or could not do."""
+        failed = shared_failures(database, {**dict.fromkeys(deployments), **{fleet.source: basis for fleet, basis in stale.items()}})
         with self._changed:
-            self._waiting, self._left = self._start_fleets(stale, question, done), deployments
-        for failures in self._answers.renew(database, deployments, question.as_of):
-            if self._stopped:
+            for job in self._jobs.values():
+                job.progress.cancelled = True
+            self._agreed, self._stale, self._jobs, self._failed = agreed, stale, {}, failed
+            self._waiting_fleets = [fleet.source for fleet in stale if fleet.source not in failed]
+            self._waiting_deployments = [source for source in deployments if source not in failed]
+            self._elsewhere = bool(self._waiting_fleets or self._waiting_deployments)
+
+    def _judge(
+        self, database: Database, agreed: Agreed, stale: dict[KeptFleet, Basis], deployments: Sequence[Source], finished: set[Source]
+    ) -> None:
+        if database.is_shared and (stale or deployments):
+            # The server that had the lock may have finished some of it since it was listed.
+            stale, deployments = self._stale_fleets(database, agreed), due.deployments_due(database, agreed.day, agreed.policy)
+        with self._changed:
+            self._agreed, self._elsewhere, self._waiting_deployments, self._failed = agreed, False, deployments, {}
+            self._start_fleets(stale, finished)
+        for failures in self._answers.renew(database, deployments, agreed.day):
+            if self._stopped or not self._lock.acquire() or self._agreement.current(database, self._question().as_of) != (agreed, True):
+                self.wake()
                 return
+            # A fleet that is uploaded during a long pass does not wait for its end.
+            finished = self._finished_jobs()
+            stale = self._stale_fleets(database, agreed)
             with self._changed:
                 self._failed |= {source: (problem,) for source, problem in failures.items()}
-                self._left = self._left[BATCH:]
+                self._waiting_deployments = self._waiting_deployments[BATCH:]
+                self._start_fleets(stale, finished)
+        share_failures(database, self._failed, {fleet.source: basis for fleet, basis in stale.items()})
         if self._notify and all(fleet.source in self._failed for fleet in stale):
-            finish_pass(database, question.as_of)
+            finish_pass(database, agreed.day)
 
-    def _start_fleets(self, stale: dict[KeptFleet, Basis], question: Question, done: set[Source]) -> list[Source]:
-        """End work that is out of date, start what there is room for, and return the fleets that have to wait."""
-        wanted = {one.source: basis for one, basis in stale.items()}
-        self._failed = {}
+    def _start_fleets(self, stale: dict[KeptFleet, Basis], finished: set[Source]) -> None:
+        """Cancel work that is out of date, start what there is room for, and note the fleets that have to wait.
+
+        `finished` are the jobs that had ended before `stale` was read.
+        """
+        wanted = {fleet.source: basis for fleet, basis in stale.items()}
+        question = self._question()._replace(as_of=self._agreed.day)
+        self._failed = {source: problems for source, problems in self._failed.items() if not source.fleet}
         for source, job in list(self._jobs.items()):
-            error = job.future.exception() if source in done else None
+            error = job.future.exception() if source in finished else None
             refusal = refusal_of(error) if isinstance(error, SupportableError | OSError) else None
-            if wanted.get(source) != job.basis or (source in done and error is None):
+            if wanted.get(source) != job.basis or (source in finished and error is None):
                 job.progress.cancelled = True
                 del self._jobs[source]
-            elif refusal is not None and refusal.status == 503 and time.monotonic() - job.begun > LOOK_S:
-                # A full disk or a busy database may pass; a mapping that does not fit stays so.
+            elif refusal is not None and refusal.status == 503 and time.monotonic() - job.started > RETRY_S:
+                # A full disk or a busy database may pass, so this is tried again. A wrong mapping is not.
                 del self._jobs[source]
             elif error is not None:
-                self._failed[source] = refusal.problems if refusal else (Problem("the work on this ended without a result"),)
-        new = [one for one in stale if one.source not in self._jobs]
+                self._failed[source] = refusal.problems if refusal else (Problem("the task ended without a result"),)
+        new = [fleet for fleet in stale if fleet.source not in self._jobs]
         room = max(0, AT_ONCE - sum(not job.future.done() for job in self._jobs.values()))
-        for one in new[:room]:
+        for fleet in new[:room]:
             progress, how = Progress(), Storing(self._answers.due_dates.for_anything(question.as_of), self._notify)
-            future = self._workers.start(partial(renew_fleet, one, question, self.policy, how), progress)
-            self._jobs[one.source] = _Job(stale[one], progress, future, time.monotonic())
-            future.add_done_callback(lambda _: self._finished())
-        return [one.source for one in new[room:]]
+            future = self._workers.start(partial(renew_fleet, fleet, question, self.policy, how), progress)
+            self._jobs[fleet.source] = _Job(stale[fleet], progress, future, time.monotonic())
+            future.add_done_callback(lambda _: self._job_finished())
+        self._stale, self._waiting_fleets = stale, [fleet.source for fleet in new[room:]]
+        self._changed.notify_all()
 
-    def _finished(self) -> None:
+    def _finished_jobs(self) -> set[Source]:
+        return {source for source, job in self._jobs.items() if job.future.done()}
+
+    def _job_finished(self) -> None:
         with self._changed:
             self._woken = True
             self._changed.notify_all()

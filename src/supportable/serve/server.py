@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import signal
 import socket
 import tempfile
 from collections.abc import Callable
@@ -18,6 +17,7 @@ from supportable.serve.console import Console
 from supportable.serve.kept.database import open_database
 from supportable.serve.kept.folder import Folder, held
 from supportable.serve.kept.serving import serving
+from supportable.serve.policy_watch import PolicyWatch, run_trial
 
 CONNECTIONS_MAX = 500
 
@@ -32,8 +32,10 @@ def run_server(
     say: Callable[[str], None],
     ready: Callable[[int], None],
 ) -> None:
-    """Upgrade the data, listen, call `ready` with the port, and answer until SIGINT or SIGTERM."""
-    with held(folder), _listening(host, port) as listener, serving(folder, say):
+    """Upgrade the data, listen, call `ready` with the port, and answer until SIGINT or SIGTERM. New policies restart the process."""
+    if run_trial(question):
+        return
+    with PolicyWatch(question.packs) as watch, held(folder), watch.inherited or _listening(host, port) as listener, serving(folder, say):
         with open_database(folder.database) as database:
             local = f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}"
             database.set_setting("origin", settings.url or local)
@@ -48,12 +50,11 @@ def run_server(
         gc.freeze()
         gc.set_threshold(10_000, 10, 10)
         server = uvicorn.Server(_configured(console))
-        for number in (signal.SIGINT, signal.SIGTERM):
-            # uvicorn raises the signal again once it has stopped; to be stopped is no failure.
-            signal.signal(number, server.handle_exit)
+        watch.start(listener, server)
         console.renewal.start()
         console.notifier.start()
-        ready(listener.getsockname()[1])
+        if watch.inherited is None:
+            ready(listener.getsockname()[1])
         try:
             server.run([listener])
         finally:

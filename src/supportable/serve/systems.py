@@ -95,7 +95,7 @@ def days_of(ends: str) -> tuple[str, str]:
 
 def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     """Return what is being judged or could not be, of all or of one fleet; work that has just begun is given a few seconds."""
-    found = call.console.renewal.pending(call.who.tenant, wait_s=WAIT_S if wait else 0)
+    found = call.console.renewal.pending(call.who.tenant, wait_s=WAIT_S if wait else 0, database=call.database)
     if call.who.owners is not None:
         # Progress and errors tell of all owners' fleets and deployments.
         return [Pending("", "in progress")] if any(not work.problems for work in found) else []

@@ -137,6 +137,11 @@ def store_answers(
         record_reminders(database, basis.day, stage, source.id)
 
 
+def stored_summary(database: Database, source: Source) -> Summary:
+    """Return the stored answer of a deployment that has one."""
+    return summary_from(database.rows("SELECT summary FROM answers WHERE tenant = ? AND source = ?", source.tenant, source.id)[0][0])
+
+
 def count_kept(database: Database, tenant: str) -> None:
     """Write how many rows of each answer a deployment stands for; due whenever rows, or the origins of deployments, have changed."""
     query = (

@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 from supportable.answer.sentences import day_in_words
 from supportable.pages.words import printable
 from supportable.serve import clock
+from supportable.serve.kept.answers import NO_OWNER
 from supportable.serve.notify import events
 from supportable.serve.notify.events import StoredEvent
 from supportable.serve.notify.reminders import REMINDER_DAYS
@@ -46,7 +47,7 @@ def _item(stored: StoredEvent, origin: str) -> dict[str, Any]:
     event = stored.event
     return {
         "name": one_line(event.name, NAME_MAX),
-        "owner": one_line(event.owner, NAME_MAX),
+        "owner": "" if event.owner == NO_OWNER else one_line(event.owner, NAME_MAX),
         "at": stored.at,
         "summary": one_line(event.summary),
         "explanation": [one_line(line) for line in event.lines],

@@ -1,7 +1,7 @@
 """The background thread of notifications: it scans for events, writes messages and has them delivered.
 
 The mail server and each webhook have a delivery thread of their own, so one that hangs does not delay the others. A message is marked as
-sent after it was accepted; a crash in between repeats it with the same id.
+sent after it was accepted; a crash in between repeats it with the same id. Of several servers, the one with the lock does all of this.
 """
 
 from __future__ import annotations
@@ -13,11 +13,12 @@ from contextlib import closing, contextmanager
 from datetime import timedelta
 from threading import Event, Thread
 
-from supportable.case.stores.places import open_store
 from supportable.errors import SupportableError
 from supportable.serve.config import Settings
+from supportable.serve.cooperation import BackgroundLock
 from supportable.serve.kept.database import Database, open_database
 from supportable.serve.kept.folder import LOCAL, Folder
+from supportable.serve.kept.serving import open_cases
 from supportable.serve.notify import outbox, routing, scans
 from supportable.serve.notify.mail import send_mail
 from supportable.serve.notify.outbox import Message, Undelivered
@@ -44,6 +45,7 @@ class Notifier:
     def __init__(self, folder: Folder, settings: Settings) -> None:
         self._folder, self._settings, self._origin = folder, settings, settings.url
         self._stopped, self._thread = Event(), Thread(target=self._run, daemon=True)
+        self._lock = BackgroundLock(folder, "sending")
         self._lanes: dict[str, Thread] = {}
         self._next_scan = 0.0
         self._problems: dict[str, str] = {}
@@ -66,6 +68,7 @@ class Notifier:
         for thread in (self._thread, *list(self._lanes.values())):
             if thread.is_alive():
                 thread.join(max(0, deadline - time.monotonic()))
+        self._lock.release()
 
     def wake(self) -> None:
         """Scan soon, and not only at the next interval. For requests that write to a case."""
@@ -73,7 +76,8 @@ class Notifier:
 
     def _run(self) -> None:
         while not self._stopped.is_set():
-            self._step()
+            if self._lock.acquire():
+                self._step()
             self._stopped.wait(POLL_S)
 
     def _step(self) -> None:
@@ -88,7 +92,7 @@ class Notifier:
                 outbox.remove_old(database)
                 database.commit()
             with self._logged("checking cases"), open_database(self._folder.database) as database:
-                with closing(open_store(self._folder.cases_of(LOCAL))) as store:
+                with closing(open_cases(self._folder.cases_of(LOCAL))) as store:
                     scans.scan_cases(database, store)
                 database.commit()
         with self._logged("writing messages"), open_database(self._folder.database) as database:
@@ -106,7 +110,7 @@ class Notifier:
 
     def _deliver_all(self, message_ids: Sequence[str]) -> None:
         for message_id in message_ids:
-            if self._stopped.is_set():
+            if self._stopped.is_set() or not self._lock.acquire():
                 return
             with self._logged("delivering a message"):
                 self._attempt(message_id)

@@ -1,0 +1,133 @@
+"""How servers that share a PostgreSQL database divide the background work. With SQLite there is one server, and it does everything.
+
+Locks make sure that one server at a time judges, and one sends. Servers can also differ in their policies or their date. If each judged
+by its own, answers would flip back and forth, so the database holds the policies and the date that count:
+
+- The policies are those of the server that started last. The date only moves forward.
+- A server with other policies, or whose date is more than a day behind, stores no answers of its own.
+- The others renew a heartbeat. If that stops for `TAKE_OVER_S`, a server that differs takes over.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Mapping
+from contextlib import ExitStack, suppress
+from secrets import token_hex
+from threading import RLock
+from typing import NamedTuple
+
+from supportable.errors import Problem
+from supportable.serve import clock
+from supportable.serve.kept.database import Database, open_database
+from supportable.serve.kept.folder import Folder
+from supportable.serve.kept.sources import Basis, Source
+
+HEARTBEAT_S, TAKE_OVER_S = 60.0, 600.0
+_AGREED, _FAILURES = "judging basis", "judging failures"
+
+
+class BackgroundLock:
+    """A lock among the servers of one database. It ends with the process or its connection. Any thread may use it."""
+
+    def __init__(self, folder: Folder, name: str) -> None:
+        self._url, self._name = folder.url, name
+        self._guard, self._stack = RLock(), ExitStack()
+        self._database: Database | None = None
+
+    def acquire(self) -> bool:
+        """Take the lock, or confirm that it is still held. It does not wait."""
+        if not self._url:
+            return True
+        with self._guard:
+            # Any error means that the lock is not held. The caller's other uses of the database report it.
+            with suppress(Exception):
+                self._database = self._database or self._stack.enter_context(open_database(self._url))
+                if self._database.try_lock(self._name):
+                    return True
+            self.release()
+            return False
+
+    def release(self) -> None:
+        """Give the lock up, if it is held."""
+        with self._guard, suppress(Exception):
+            self._database = None
+            self._stack.close()
+
+
+class Agreed(NamedTuple):
+    """The digest of the policies and the date by which answers are stored."""
+
+    policy: str
+    day: str
+
+
+def _stored(database: Database) -> tuple[Agreed, str]:
+    policy, day, heartbeat = json.loads(database.setting(_AGREED) or '["", "", ""]')
+    return Agreed(policy, day), heartbeat
+
+
+def is_agreed(database: Database, own: Agreed) -> bool:
+    """Whether an answer by these policies and for this date may replace a stored one."""
+    return not database.is_shared or _stored(database)[0] == own
+
+
+class Agreement:
+    """One server's view of the agreed policies and date. Times are measured by its own monotonic clock only."""
+
+    def __init__(self, policy: str) -> None:
+        self._policy, self._heartbeat, self._heard_at = policy, "", 0.0
+
+    def join(self, database: Database, today: str) -> None:
+        """Make this server's policies the agreed ones, and commit."""
+        if database.is_shared:
+            database.begin()
+            self._write(database, Agreed(self._policy, max(today, _stored(database)[0].day)))
+
+    def current(self, database: Database, today: str) -> tuple[Agreed, bool]:
+        """Return the agreed policies and date, and whether this server may judge by them. It may commit."""
+        if not database.is_shared:
+            return Agreed(self._policy, today), True
+        agreed, heartbeat = stored = _stored(database)
+        if heartbeat != self._heartbeat:
+            self._heartbeat, self._heard_at = heartbeat, time.monotonic()
+        quiet_s = time.monotonic() - self._heard_at
+        fits = agreed.policy == self._policy and agreed.day <= clock.days_on(today, 1)
+        wanted = Agreed(self._policy, max(today, agreed.day) if fits else today)
+        if not (wanted != agreed or quiet_s >= HEARTBEAT_S if fits else quiet_s >= TAKE_OVER_S):
+            return agreed, fits
+        database.begin()
+        if _stored(database) != stored:
+            database.roll_back()
+            return self.current(database, today)
+        self._write(database, wanted)
+        return wanted, True
+
+    def _write(self, database: Database, agreed: Agreed) -> None:
+        self._heartbeat, self._heard_at = token_hex(8), time.monotonic()
+        database.set_setting(_AGREED, json.dumps([*agreed, self._heartbeat]))
+        database.commit()
+
+
+Failures = Mapping[Source, tuple[Problem, ...]]
+
+
+def share_failures(database: Database, failures: Failures, bases: Mapping[Source, Basis]) -> None:
+    """Store why sources could not be judged, for the pages of other servers, and commit."""
+    rows = [
+        [source, bases.get(source), [(problem.message, problem.hint) for problem in problems]]
+        for source, problems in sorted(failures.items(), key=lambda pair: pair[0])
+    ]
+    if database.is_shared and database.setting(_FAILURES) != (text := json.dumps(rows)):
+        database.set_setting(_FAILURES, text)
+        database.commit()
+
+
+def shared_failures(database: Database, due: Mapping[Source, Basis | None]) -> dict[Source, tuple[Problem, ...]]:
+    """Return the stored failures of the sources that are due; that of a fleet only if it has not changed since."""
+    return {
+        Source(*source): tuple(Problem(message, None, hint) for message, hint in problems)
+        for source, basis, problems in json.loads(database.setting(_FAILURES) or "[]")
+        if Source(*source) in due and due[Source(*source)] == (basis and Basis(*basis))
+    }

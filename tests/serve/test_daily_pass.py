@@ -1,0 +1,162 @@
+"""The daily pass stores what judging everything would store, although it judges only what is due and shares work between equal facts."""
+
+import random
+from datetime import datetime
+
+import pytest
+import time_machine
+
+from running_console import EXAMPLES
+from stored_deployments import add_reading, renewal_of
+from supportable.advisor import Advisor
+from supportable.answer.endings import life_cycles_of
+from supportable.evidence.plain_values import deployment_from
+from supportable.evidence.read import Reading, read_evidence
+from supportable.evidence.waiver import Ending, Waiver
+from supportable.facts.fact import Source
+from supportable.serve import clock, deployment_answers
+from supportable.serve.kept import selection
+from supportable.serve.kept.database import open_database, upgrade
+from supportable.serve.kept.folder import Folder
+from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
+from supportable.serve.kept.selection import Selection
+from supportable.serve.kept.summaries import summary_of
+
+
+def cluster(name, system, service, *, nodes=("first", "second"), domains=("a.example",) * 2, node=None, **more):
+    items = [
+        {"name": f"{name}-{host}", "domain": domain, **(node or {}), "os": system} for host, domain in zip(nodes, domains, strict=True)
+    ]
+    facts = {"nodes": items, "cluster": {"service": service, "name": f"{name}-cluster"}, **more}
+    return Reading(deployment_from(facts, name=name), (), ())
+
+
+def sql(name, release, windows, **more):
+    return cluster(name, {"release": f"Windows Server {windows}"}, "mscs", workload={"release": f"SQL Server {release}"}, **more)
+
+
+def noon(day):
+    return datetime.fromisoformat(f"{day}T12").astimezone().timestamp()
+
+
+@pytest.fixture(scope="module")
+def advisor():
+    return Advisor()
+
+
+class Counting:
+    """An advisor that counts its checks."""
+
+    def __init__(self, advisor):
+        self.question, self._advisor, self.checks = advisor.question, advisor, 0
+
+    def check(self, *arguments, **options):
+        self.checks += 1
+        return self._advisor.check(*arguments, **options)
+
+
+def prepared(tmp_path, advisor, readings):
+    folder, counting = Folder(tmp_path), Counting(advisor)
+    upgrade(folder.database)
+    with open_database(folder.database) as database:
+        for name, reading in readings.items():
+            add_reading(database, name, reading)
+        database.commit()
+    return folder, counting, renewal_of(folder, counting)
+
+
+def stored(folder):
+    with open_database(folder.database) as database:
+        return {system.name: (system.day, system.summary) for system in selection.systems(database, Selection("local"))}
+
+
+def judged(advisor, readings):
+    found = {}
+    for name, reading in readings.items():
+        answer, judgement, *_ = advisor.check(knowledge_from(text_of(Knowledge(reading))).reading)
+        found[name] = (clock.today(), summary_of(answer, judgement.deployment, life_cycles_of(judgement).endings))
+    return found
+
+
+def waived(advisor):
+    """A cluster with fencing off, and waivers for that which begin and end in the middle of a day."""
+    reading = read_evidence([EXAMPLES / "file-server" / "today.yaml"])
+    failed = [finding for verdict in advisor.check(reading).judgement.verdicts for finding in verdict.failed]
+    ending, blank = Ending("2027-02-19", "2027-02-20T20:00:00Z"), dict.fromkeys(Waiver._fields, "")
+    common = {**blank, "granted": "2027-02-02", "ending": ending, "deployments": (), "source": Source("waiver.yaml")}
+    waivers = [Waiver(**common)._replace(issuer=f.pack.issuer, clause=f.clause.id, clause_digest=f.clause.digest) for f in failed]
+    return reading._replace(waivers=tuple(waivers))
+
+
+def contracted():
+    """A deployment with a support contract that ends."""
+    facts = {"workload": {"release": "SQL Server 2022"}, "contracts": [{"name": "c", "party": "support-provider", "until": "2027-02-02"}]}
+    return Reading(deployment_from(facts), (), ())
+
+
+def test_judging_only_what_is_due_stores_the_same_as_judging_everything(tmp_path, advisor):
+    """On consecutive dates around ends of support and of waivers, and on dates drawn from three years; each kind of date is among them."""
+    readings = {
+        "windows": sql("windows", 2019, 2016),
+        "sql": sql("sql", 2017, 2022, node={"virtual": True, "hypervisor": "vmware", "hypervisor_version": "8.0"}),
+        "minor": cluster("minor", {"release": "RHEL 9", "minor_release": 8}, "pacemaker"),
+        "suse": cluster("suse", {"release": "SLES 15", "service_pack": 7}, "pacemaker"),
+        "waived": waived(advisor),
+        "contract": contracted(),
+        "exchange": read_evidence([EXAMPLES / "exchange" / "dag.yaml"]),
+        "vague": Reading(deployment_from({"workload": {"release": "SQL Server 2017"}}), (), ()),
+    }
+    days = ["2026-12-30", "2026-12-31", "2027-01-01", "2027-01-12", "2027-01-13", "2027-01-14"]
+    days += [f"2027-02-{day:02}" for day in (1, 2, 3, 20, 21, 22)]
+    days += [clock.days_on("2027-03-01", offset) for offset in sorted(random.Random(40).sample(range(1000), 6))]
+    folder, counting, renewal = prepared(tmp_path, advisor, readings)
+    checks, changed, before = {}, set(), {}
+    for day in days:
+        with time_machine.travel(noon(day)):
+            counting.checks = 0
+            renewal.check()
+            checks[day], now = counting.checks, stored(folder)
+            assert now == judged(advisor, readings), day
+        changed |= {(name, day) for name in before if before[name][1] != now[name][1]}
+        before = now
+
+    assert {("windows", "2027-01-13"), ("waived", "2027-02-02"), ("waived", "2027-02-21")} <= changed
+    assert {name for name, _ in changed} >= set(readings) - {"contract"}
+    assert checks["2027-02-03"] == 1
+    assert checks["2026-12-31"] == checks["2027-01-14"] == 0 and checks["2027-02-02"] == 1
+
+
+def test_equal_facts_are_judged_once_and_each_answer_is_still_its_own(tmp_path, advisor, monkeypatch):
+    """Names and a shared domain make no difference, but an answer that names a node or a domain is not given to another cluster."""
+    monkeypatch.setattr(deployment_answers, "SHARE_FROM", 0)
+    monkeypatch.setattr(deployment_answers, "BATCH", 4)
+    readings = {}
+    for name in ("alpha", "beta", "gamma"):
+        readings[f"{name}1"] = sql(f"{name}1", 2019, 2022, domains=(f"{name}.example",) * 2)
+        readings[f"{name}2"] = sql(f"{name}2", 2016, 2022, domains=(f"{name}.example", "other.example"))
+        readings[f"{name}3"] = sql(f"{name}3", 2022, 2022, node={"domain_role": "domain controller"})
+    folder, counting, renewal = prepared(tmp_path, advisor, readings)
+
+    renewal.check()
+
+    assert stored(folder) == judged(advisor, readings)
+    assert "beta3-first" in repr(stored(folder)["beta3"]) and counting.checks < len(readings)
+
+
+def test_a_pass_over_many_deployments_is_one_run_and_a_broken_one_stops_no_other(tmp_path, advisor, monkeypatch, caplog):
+    """The events of all batches are released together, and the broken deployment is reported."""
+    monkeypatch.setattr(deployment_answers, "BATCH", 2)
+    folder, _, renewal = prepared(tmp_path, advisor, {f"db{number}": sql(f"db{number}", 2019, 2016) for number in range(5)})
+    with open_database(folder.database) as database:
+        for day in ("2027-01-12", "2027-01-13"):
+            with time_machine.travel(noon(day)):
+                renewal.check()
+            database.write("UPDATE readings SET known = '{}' WHERE deployment = 'db0'")
+            database.commit()
+
+        assert [tuple(row) for row in database.rows("SELECT cause, count(*), count(DISTINCT run) FROM changes GROUP BY 1")] == [
+            ("day", 4, 1)
+        ]
+        assert [row[0] for row in database.rows("SELECT DISTINCT stage FROM outbox_events")] == ["ready"]
+    assert [found.problems[0].message for found in renewal.pending("local")] == ["`db0`: internal error"]
+    assert "'db0' could not be checked" in caplog.text
