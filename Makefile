@@ -57,7 +57,7 @@ bench: $(VENV)/.bench prebuilt
 release: $(VENV)/.release
 	@# The commit's time and a fixed umask make the files reproducible.
 	@rm -rf build dist
-	@umask 022; export SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct 2>/dev/null || echo 315532800) PIP_CONSTRAINT=$(CURDIR)/constraints.txt; \
+	@umask 022; export SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct 2>/dev/null || echo 315532800) PIP_CONSTRAINT=constraints.txt; \
 	  $(BIN)/python -m build --wheel >/dev/null && \
 	  $(BIN)/python .ci/single_file.py
 	@cd dist && ../$(BIN)/python ../.ci/checksums.py *.whl *.pyz > SHA256SUMS
@@ -77,6 +77,8 @@ $(VENV)/.dev: $(VENV)/.python pyproject.toml setup.py constraints.txt
 	@echo "setting up $(VENV) for the tests ..."
 	@# Tests import a small part of Spark, pandas and the rest, which is compiled on first use. The variable also reaches pip's builds.
 	@PIP_COMPILE=0 $(BIN)/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[dev]'
+	@# oidc-provider-mock 0.3.4 fails with a newer Authlib; tests/openid_provider.py puts this folder first on its path.
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile --no-deps --upgrade --target $(VENV)/oidc-provider Authlib==1.6.12
 	@touch $(VENV)/.core $@
 
 $(VENV)/.bench: $(VENV)/.core

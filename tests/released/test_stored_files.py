@@ -15,6 +15,13 @@ from supportable import Known, read_evidence
 from supportable.cli import main
 
 MADE = Path(__file__).parent / "37ef321"
+REWORDED = {
+    " did this: ": ": ",
+    "attribution suspected: the cluster": "the cluster",
+    "` outcome open": "` is awaiting a result",
+    "Happened:": "History:",
+}
+"""Sentences for people in a packet that have been reworded since. Everything else in it is compared exactly."""
 OWN = ("--pack", "pack", "--document", "contoso-interoperability", "--as-of", "2026-01-01", "--known", "2026-01-01")
 
 
@@ -105,8 +112,11 @@ def test_a_packet_still_holds_what_it_held(ask, capsys):
     with zipfile.ZipFile("packet.zip") as then, zipfile.ZipFile("new.zip") as now:
         assert set(then.namelist()) <= set(now.namelist())
         old = json.loads(then.read("packet.json"))
-        assert list(lost(old, json.loads(now.read("packet.json")))) == []
-        assert list(lost(json.loads(then.read("tsanet.json")), json.loads(now.read("tsanet.json")))) == []
+        for name in ("packet.json", "tsanet.json"):
+            text = then.read(name).decode()
+            for before, after in REWORDED.items():
+                text = text.replace(before, after)
+            assert list(lost(json.loads(text), json.loads(now.read(name)))) == []
     assert list(lost(json.loads(Path("packet-names.json").read_text()), json.loads(Path("new.json").read_text()))) == []
 
     main(["policy", "schema", "packet"])
