@@ -22,6 +22,7 @@ def supported_if(*conditions: str) -> Answer:
 
 
 def test_the_headline_names_the_first_condition_and_counts_the_others():
+    """The other conditions are listed below it."""
     answer = supported_if("fencing is on", "the disks are shared", "the nodes are physical")
 
     assert answer.headline == "Supported by SUSE, if fencing is on (and 2 more conditions)"
@@ -29,6 +30,7 @@ def test_the_headline_names_the_first_condition_and_counts_the_others():
 
 
 def test_a_pack_sentence_that_brings_a_second_conditional_moves_below_the_headline():
+    """The headline keeps the status, and no text is lost."""
     allowed = supported_if("the cluster stops if a node fails")
     problem = Problem("suse", "a.b", "not-supported", "It ends if it is old.", None, "you bought LTSS", "", "", "", ())
     ended = with_headline(Answer("open", "", findings=(problem,)), DAY)
@@ -42,6 +44,7 @@ def test_a_pack_sentence_that_brings_a_second_conditional_moves_below_the_headli
 
 
 def test_every_format_shows_the_details():
+    """A further condition and a caveat appear in each report."""
     nodes = [{"name": name, "os": "RHEL 9.2"} for name in "ab"]
     advice = Advisor().check({"cluster": {"service": "pacemaker"}, "nodes": nodes}, as_of=DAY, known=DAY)
 

@@ -79,7 +79,7 @@ def test_a_malformed_template_is_refused(template):
     [
         ("phrases", 'say: ["(thin|thick disk"]', "`)` is missing"),
         ("phrases", 'say: ["<nothing>"]', "unknown term `<nothing>`"),
-        ("phrases", 'say: ["{amount}"]', "`{amount}` is no slot"),
+        ("phrases", 'say: ["{amount}"]', "`{amount}` is not a slot"),
         ("phrases", 'say: ["{nodes.os.release=acme}"]', "`acme` is not a value or family"),
         ("phrases", "say: [{number}]", "put it in quotes"),
         ("phrases", "sets: {cluster.sdb: true}", "unknown field `cluster.sdb`"),
