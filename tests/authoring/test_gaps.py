@@ -80,7 +80,7 @@ def test_a_witness_shows_its_gap_by_the_real_command(shipped, command, tmp_path)
 
         assert checked.returncode == 0, checked.stderr
         if gap.gap.kind == "nobody speaks":
-            assert "says anything" in rehearsed.stderr and rehearsed.returncode == 1
+            assert "no document covers" in rehearsed.stderr and rehearsed.returncode == 1
         elif gap.issue == "yes":
             assert (gap.gap.kind, tuple(clause.id for clause in gap.gap.clauses)) in gap_kinds(rehearsed.stdout)
 

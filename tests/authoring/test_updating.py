@@ -71,7 +71,7 @@ def test_a_newer_pack_counts_as_soon_as_it_was_brought(release, told, tmp_path, 
     code, text = told("policy", "update", source)
     assert code == 0 and f"{NAME}: revision {revision_of(SHIPPED / NAME)}, now {NEWER}" in text and "1 pack skipped" in text
     assert "2033" in end_of_rhel_9(told)
-    assert f"brought up to date to {NEWER}" in told("doctor")[1]
+    assert f"updated to {NEWER}" in told("doctor")[1]
     assert told("policy", "update", "--undo")[0] == 0
     assert "2032" in end_of_rhel_9(told)
 
