@@ -54,10 +54,11 @@ def test_nothing_is_overwritten_and_an_invalid_path_is_rejected(place, tmp_path)
 def test_killed_at_any_moment_there_is_no_half_a_bundle(tmp_path):
     """A collection that is killed leaves either no bundle or a complete one."""
     program = (
-        "import sys; from supportable.evidence.bundle_writing import save_bundle; print('go', flush=True)\n"
+        "import sys; from supportable.evidence.bundle_writing import save_bundle\n"
         "while True:\n"
         "  import os; place = f'{sys.argv[1]}/{os.urandom(4).hex()}{sys.argv[2]}'\n"
         "  save_bundle(place, [(f'commands/{n}', os.urandom(20000)) for n in range(20)], 'n', 0)\n"
+        "  print('go', flush=True)\n"
     )
     for number, ending in enumerate((".tar.gz", "/", ".tar.gz", "/")):
         running = subprocess.Popen([sys.executable, "-c", program, tmp_path, ending], stdout=subprocess.PIPE)

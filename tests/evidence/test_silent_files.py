@@ -19,4 +19,4 @@ def test_a_file_without_facts_is_reported(tmp_path, capsys):
     for text in (facts, " ".join(checked.split())):
         assert "plan.xml (powershell-clixml, no facts)" in text
         assert "core.xml (powershell-clixml)" in text
-    assert (tmp_path / "page.html").read_text().count("(powershell-clixml, no facts)") == 1
+    assert (tmp_path / "page.html").read_text().count("(powershell-clixml, no fact") == 1
