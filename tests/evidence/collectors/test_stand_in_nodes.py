@@ -79,7 +79,7 @@ def test_a_refused_login_is_tried_once_and_the_answer_names_what_is_missing(tmp_
 
     assert (node.root / "ran").read_text().split().count("sqlcmd") == 1
     assert [entry.reason.endswith("Login failed for user") for entry in collection.manifest.ended("failed")] == [True]
-    assert "Not collected: sqlcmd_version.txt." in said and "not read, or only in part: systemctl_show.txt." in said
+    assert "Not collected: sqlcmd_version.txt." in said and "not fully read: systemctl_show.txt." in said
 
 
 def test_what_the_nodes_leave_in_doubt_is_still_asked(tmp_path, command):
