@@ -216,7 +216,7 @@ def test_what_cannot_be_is_refused_in_one_sentence(kept, tmp_path):
     refused(kept(*ask, there), "already exists")
     refused(kept(*ask, tmp_path / "no" / "a.zip"), "is not an existing folder")
     refused(kept(*ask, tmp_path), "is a folder")
-    refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "a.zip"), "named twice")
+    refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "a.zip"), "specified twice")
     refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "b.json", "--keep-names"), "cannot be used with")
     refused(kept(*ask, tmp_path / "a.zip", "--mapping", there), "already exists")
 

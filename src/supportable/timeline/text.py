@@ -59,7 +59,8 @@ def _strict(found: Timeline, width: int) -> str:
 def judged(course: Course) -> str:
     """Summarise the rules behind a vendor's timeline and its number of changes."""
     by = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
-    return f"{by}; the result changes on {counted(len(course.turns), 'date')}"
+    changes = f"changes on {counted(len(course.turns), 'date')}" if course.turns else "does not change"
+    return f"{by}; the result {changes}"
 
 
 def _course(course: Course, width: int) -> Iterator[str]:
