@@ -29,7 +29,7 @@ def store(database, systems, *, tenant="local", fleet="f", **basis):
     database.write("INSERT INTO fleets VALUES (?, ?, ?, '', '', '', '') ON CONFLICT DO NOTHING", tenant, fleet, fleet)
     judged = [Judged(name, name, owner, place) for place, (name, owner, _) in enumerate(systems)]
     made = Basis("facts", "mapping", "2026-12-18", "policy")._replace(**basis)
-    store_answers(database, Source(tenant, fleet=fleet), made, [one for *_, one in systems], judged, Notes())
+    store_answers(database, Source(tenant, fleet=fleet), made, [answer for *_, answer in systems], judged, Notes())
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
@@ -53,7 +53,7 @@ def fits(chosen, fleet, name, owner, answer):
         chosen.fleet in ("", fleet)
         and (chosen.owners is None or (owner or NO_OWNER) in chosen.owners)
         and (chosen.statuses is None or answer.status in chosen.statuses)
-        and chosen.problem in ("", *(one.text for one in answer.problems))
+        and chosen.problem in ("", *(problem.text for problem in answer.problems))
         and chosen.product in ("", *answer.products)
         and fnmatchcase(name.casefold(), f"{chosen.name.casefold()}*")
         and (not (chosen.days or chosen.ending) or any(is_asked(chosen, end) for end in answer.endings))
@@ -84,7 +84,7 @@ def test_counts_and_pages_are_those_of_the_systems(database):
     store(database, drawn_systems(draw), tenant="other")
     values = {
         "owners": [("Ann",), ("Bö", NO_OWNER), ()],
-        "statuses": [("open", "limited"), *((one,) for one in STATUSES)],
+        "statuses": [("open", "limited"), *((status,) for status in STATUSES)],
         "problem": PROBLEMS,
         "product": PRODUCTS,
         "days": [("2027-01-01", "2027-01-31"), ("2029-05-01", "2029-05-01")],
@@ -94,22 +94,24 @@ def test_counts_and_pages_are_those_of_the_systems(database):
     }
     for _ in range(150):
         chosen = Selection("local", **{name: draw.choice(values[name]) for name in draw.sample(list(values), draw.randrange(4))})
-        wanted = [(fleet, *one) for fleet, own in stored.items() for one in own if fits(chosen, fleet, *one)]
-        wanted = [one for one in wanted if chosen.fleet or one[:2] not in kept]
+        wanted = [(fleet, *system) for fleet, own in stored.items() for system in own if fits(chosen, fleet, *system)]
+        wanted = [entry for entry in wanted if chosen.fleet or entry[:2] not in kept]
         chosen = selection.narrowed(database, chosen, few=draw.choice((0, 300))) if draw.random() < 0.7 else chosen
         listed, paged = list(selection.systems(database, chosen)), []
         while page := list(selection.systems(database, chosen, after=paged[-1].place if paged else (), limit=17)):
             paged += page
-        order = [(list(STATUSES).index(one.summary.status), min(one.summary.endings, default=("9",))[0]) for one in listed]
+        order = [(list(STATUSES).index(system.summary.status), min(system.summary.endings, default=("9",))[0]) for system in listed]
         owners = Counter(owner or NO_OWNER for _, _, owner, _ in wanted)
-        problems = Counter(one.text for *_, answer in wanted for one in answer.problems)
+        problems = Counter(problem.text for *_, answer in wanted for problem in answer.problems)
 
-        assert sorted((one.fleet, one.name, one.summary) for one in listed) == sorted((fleet, name, one) for fleet, name, _, one in wanted)
+        assert sorted((system.fleet, system.name, system.summary) for system in listed) == sorted(
+            (fleet, name, answer) for fleet, name, _, answer in wanted
+        )
         assert paged == listed and order == sorted(order)
         assert selection.statuses(database, chosen) == Counter(answer.status for *_, answer in wanted)
-        assert {one.text: one.total for one in selection.by_owner(database, chosen)} == owners
-        assert {one.text: one.total for one in selection.by_term(database, chosen, PROBLEM)} == problems
-        assert {(one.day, one.text): one.total for one in selection.by_term(database, chosen, END)} == Counter(
+        assert {tally.text: tally.total for tally in selection.by_owner(database, chosen)} == owners
+        assert {tally.text: tally.total for tally in selection.by_term(database, chosen, PROBLEM)} == problems
+        assert {(tally.day, tally.text): tally.total for tally in selection.by_term(database, chosen, END)} == Counter(
             end for *_, answer in wanted for end in answer.endings if is_asked(chosen, end)
         )
         assert [selection.choices(database, chosen, kind, 9) for kind in ("owner", PROBLEM)] == [sorted(owners), sorted(problems)]
@@ -130,7 +132,9 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
     store(database, newer, facts="newer", day="2026-12-19")
     store(database, [("same", "Bö", bad), *newer[1:]], facts="newer", day="2026-12-20")
 
-    assert [(one.name, one.kind, one.cause, one.why, one.is_there) for one in changes.changes(database, every, limit=9)] == [
+    assert [
+        (change.name, change.kind, change.cause, change.why, change.is_there) for change in changes.changes(database, every, limit=9)
+    ] == [
         ("same", "worse", "day", "It is old.", True),
         ("breaks", "worse", "facts", "It is old.", True),
         ("doubt", "worse", "facts", "Headline", True),
@@ -138,7 +142,7 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
         ("comes", "new", "facts", "Headline", True),
         ("leaves", "gone", "facts", "Headline", False),
     ]
-    assert [one.kinds for one in changes.runs(database, every._replace(owners=("Bö",)), limit=9)] == [{"worse": 1}, {"better": 1}]
+    assert [run.kinds for run in changes.runs(database, every._replace(owners=("Bö",)), limit=9)] == [{"worse": 1}, {"better": 1}]
     database.write("DELETE FROM fleets")
     tables = ("sources", "answers", "answer_terms", "answer_owners", "systems", "changes")
     assert [name for name in tables if database.row(f"SELECT 1 FROM {name}")] == []

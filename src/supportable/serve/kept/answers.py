@@ -95,10 +95,13 @@ def store_answers(
     how: Storing = _PLAIN,
 ) -> None:
     """Make these the systems of a source, in the caller's transaction. Only rows that differ are written."""
-    tenant, ids = source.tenant, [_answer_id(source, one) for one in summaries]
-    new = {system_id(source, one.key): _Row(ids[one.answer], one.name, term(one.owner) or NO_OWNER, one.facts) for one in systems}
-    used = {one.answer for one in new.values()}
-    answers = {name: one for name, one in zip(ids, summaries, strict=True) if name in used}
+    tenant, ids = source.tenant, [_answer_id(source, summary) for summary in summaries]
+    new = {
+        system_id(source, system.key): _Row(ids[system.answer], system.name, term(system.owner) or NO_OWNER, system.facts)
+        for system in systems
+    }
+    used = {row.answer for row in new.values()}
+    answers = {name: summary for name, summary in zip(ids, summaries, strict=True) if name in used}
     database.begin()
     before = basis_of(database, source)
     database.write(
@@ -114,14 +117,14 @@ def store_answers(
     old = {row[0]: _Row(*row[1:]) for row in database.each(query, tenant, source.id)}
     if old == new:
         return
-    _add_answers(database, source, {name: one for name, one in answers.items() if name not in earlier})
+    _add_answers(database, source, {name: summary for name, summary in answers.items() if name not in earlier})
     database.write_each(
         """INSERT INTO systems VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET
         answer = excluded.answer, name = excluded.name, folded = excluded.folded, owner = excluded.owner, facts = excluded.facts""",
         (
-            (tenant, name, one.answer, one.name, one.name.casefold()[:FOLDED_MAX], one.owner, one.facts)
-            for name, one in new.items()
-            if old.get(name) != one
+            (tenant, name, row.answer, row.name, row.name.casefold()[:FOLDED_MAX], row.owner, row.facts)
+            for name, row in new.items()
+            if old.get(name) != row
         ),
     )
     database.write_each("DELETE FROM systems WHERE tenant = ? AND id = ?", ((tenant, name) for name in old if name not in new))
@@ -161,15 +164,15 @@ def store_plan(database: Database, source: Source, pairs: Iterable[tuple[str, st
 
 
 def _add_answers(database: Database, source: Source, answers: Mapping[str, Summary]) -> None:
-    rows = ((source.tenant, name, source.id, source.fleet, one.status, summary_text(one)) for name, one in answers.items())
+    rows = ((source.tenant, name, source.id, source.fleet, summary.status, summary_text(summary)) for name, summary in answers.items())
     database.write_each("INSERT INTO answers VALUES (?, ?, ?, ?, ?, 0, 0, ?)", rows)
-    terms = ((source.tenant, *each, name) for name, one in answers.items() for each in sorted(one.terms()))
+    terms = ((source.tenant, *found, name) for name, summary in answers.items() for found in sorted(summary.terms()))
     database.write_each("INSERT INTO answer_terms VALUES (?, ?, ?, ?, ?)", terms)
 
 
 def _count(database: Database, tenant: str, old: Iterable[_Row], new: Iterable[_Row]) -> None:
     """Write how many systems have each answer, in all and by owner."""
-    before, after = (Counter((one.owner, one.answer) for one in rows) for rows in (old, new))
+    before, after = (Counter((row.owner, row.answer) for row in rows) for rows in (old, new))
     database.write_each(
         "INSERT INTO answer_owners VALUES (?, ?, ?, ?, 0) ON CONFLICT (tenant, owner, answer) DO UPDATE SET systems = excluded.systems",
         ((tenant, *pair, count) for pair, count in after.items() if before[pair] != count),

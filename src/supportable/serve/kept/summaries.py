@@ -67,7 +67,7 @@ class Summary(NamedTuple):
 
     def as_answer(self) -> Answer:
         """Return as much of the answer as it holds."""
-        findings = tuple(Problem("", "", *one, "", "", "", ()) for one in self.problems)
+        findings = tuple(Problem("", "", *problem, "", "", "", ()) for problem in self.problems)
         questions = tuple(Asked(text, (), "") for text in self.questions)
         assumed = tuple(Assumed(text, (), None, True, "", if_so=text) for text in self.conditions)
         return Answer(
@@ -77,9 +77,9 @@ class Summary(NamedTuple):
     def terms(self) -> set[tuple[str, str, str]]:
         """Return what filters find it by: kind, day and text."""
         asked = self.questions[:1] if self.plain_status == OPEN else ()
-        texts = {PROBLEM: [one.words for one in self.problems], QUESTION: (*asked, *self.not_covered), PRODUCT: self.products}
+        texts = {PROBLEM: [problem.words for problem in self.problems], QUESTION: (*asked, *self.not_covered), PRODUCT: self.products}
         undated = {(kind, "", term(text)) for kind, some in texts.items() for text in some}
-        return undated | {(END, one.day, term(one.text)) for one in self.endings}
+        return undated | {(END, ending.day, term(ending.text)) for ending in self.endings}
 
 
 def term(text: str) -> str:
@@ -94,16 +94,16 @@ def listed_status(answer: Answer) -> str:
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
     """Return the summary of the answer for a deployment with its derived facts, of whose releases these `endings` are known."""
-    others = [f"{one.name} {name}" for one in release_fields() for name in _names(deployment, one.field)]
+    others = [f"{release.name} {name}" for release in release_fields() for name in _names(deployment, release.field)]
     product, release, systems = (_names(deployment, field) for field in ("workload.product", "workload.release", "nodes.os.release"))
     platform = (*_names(deployment, "cluster.service"), *_names(deployment, "nodes.hypervisor"))
-    problems = {one.text: Finding(one.status, one.text, one.fix, one.unless) for one in reversed(answer.findings)}
+    problems = {finding.text: Finding(finding.status, finding.text, finding.fix, finding.unless) for finding in reversed(answer.findings)}
     return Summary(
         status=listed_status(answer),
         headline=answer.headline,
         conditions=answer.conditions,
-        problems=tuple(problems[text] for text in dict.fromkeys(one.text for one in answer.findings)),
-        questions=tuple(one.text for one in answer.questions),
+        problems=tuple(problems[text] for text in dict.fromkeys(finding.text for finding in answer.findings)),
+        questions=tuple(question.text for question in answer.questions),
         not_covered=answer.not_covered,
         endings=with_end_of_answer(endings, answer),
         product=", ".join(release or others or product),
@@ -116,15 +116,15 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
 def with_end_of_answer(endings: Iterable[Ending], answer: Answer) -> tuple[Ending, ...]:
     """Return the ends of releases, and the day until which the answer holds where that is another one; the next first."""
     found = set(endings)
-    if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {one.day for one in found}:
+    if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {ending.day for ending in found}:
         found.add(Ending(answer.until, answer.ends))
     return tuple(sorted(found))
 
 
 def _names(deployment: Deployment, field: str) -> list[str]:
     listing = FIELDS[field].listing
-    holders = [one.values for one in deployment.listing(listing).items] if listing else [deployment.values]
-    values = {value for one in holders if isinstance(value := one.get(field), str) and value not in _UNNAMED}
+    holders = [item.values for item in deployment.listing(listing).items] if listing else [deployment.values]
+    values = {value for holder in holders if isinstance(value := holder.get(field), str) and value not in _UNNAMED}
     return sorted(name_of(field, value) for value in values)
 
 
@@ -135,8 +135,8 @@ def summary_text(summary: Summary) -> str:
 
 def summary_from(text: str) -> Summary:
     """Return what `summary_text` wrote."""
-    plain: dict[str, Any] = {name: tuple(one) if isinstance(one, list) else one for name, one in json.loads(text).items()}
-    problems, endings = tuple(Finding(*one) for one in plain["problems"]), tuple(Ending(*one) for one in plain["endings"])
+    plain: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in json.loads(text).items()}
+    problems, endings = tuple(Finding(*fields) for fields in plain["problems"]), tuple(Ending(*fields) for fields in plain["endings"])
     return Summary(**plain)._replace(problems=problems, endings=endings)
 
 

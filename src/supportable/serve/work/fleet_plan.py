@@ -39,7 +39,7 @@ def plan_fleet(fleet: sources.KeptFleet, question: Question) -> Report:
 
     rows = Path("+plan.parquet")  # no upload is called so
     planned = plan.plan_fleet(laid_out(fleet, question), Request(), rows, say_progress, question.cache)
-    lines = [{_id(line): line for line in _lines_of(one)} for one in planned.plans]
+    lines = [{_id(line): line for line in _lines_of(plan)} for plan in planned.plans]
     keys, numbers = pyarrow.parquet.read_table(rows, columns=["key", "configuration"]).to_pydict().values()
     # A row has no configuration where nothing is to be done.
     pairs = [(name, system_id(fleet.source, key)) for key, at in zip(keys, numbers, strict=True) if at is not None for name in lines[at]]
@@ -78,8 +78,8 @@ def _shown(planned: FleetPlanned, counts: Counter[str], texts: dict[str, tuple[s
     for title, jobs in plan_words.by_day(planned):
         due = jobs[0].by or ""
         work = [
-            linked("job", due, *one.steps, steps=one.steps, why=plan_words.why(one), how=one.how, takes=plan_words.takes(one))
-            for one in jobs
+            linked("job", due, *job.steps, steps=job.steps, why=plan_words.why(job), how=job.how, takes=plan_words.takes(job))
+            for job in jobs
         ]
         days.append(linked("due", due, by=due, title=title, jobs=work))
     lists = {

@@ -38,7 +38,7 @@ def look_at(upload: Path, sheet: str | None = None) -> dict[str, Any]:
     """Return the mapping that is proposed for an export, the most frequent values of each column, and the clusters it makes."""
     shutil.copyfile(upload, upload.name)
     with open_inventory(upload.name, sheet=sheet) as inventory:
-        columns = {one.name: [text[:60] for text, _ in one.values[:SAMPLES]] for one in looks_of(inventory)}
+        columns = {column.name: [text[:60] for text, _ in column.values[:SAMPLES]] for column in looks_of(inventory)}
         proposed = propose_mapping(inventory)
         return {
             "proposed": proposed + (f"sheet: {json.dumps(sheet, ensure_ascii=False)}\n" if sheet else ""),

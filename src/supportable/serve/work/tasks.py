@@ -25,7 +25,7 @@ Report = Mapping[str, str]
 
 def read_uploads(files: Sequence[tuple[str, Path | bytes]]) -> str:
     """Return what files say, as it is kept."""
-    given = [(name, one.read_bytes() if isinstance(one, Path) else one) for name, one in files]
+    given = [(name, file.read_bytes() if isinstance(file, Path) else file) for name, file in files]
     return text_of(Knowledge(read_files(given, name=UNNAMED, bytes_max=UNPACKED_MAX)))
 
 

@@ -73,7 +73,7 @@ class Workers:
         with tempfile.TemporaryDirectory(dir=self._scratch) as folder, tempfile.TemporaryFile(dir=self._scratch) as result:
             # -P: uploads lie in the working folder, and are never imported. The path is ours, however this program was installed.
             command = [sys.executable, "-P", "-m", "supportable.serve.work.worker"]
-            environment = {**os.environ, "TMPDIR": folder, "PYTHONPATH": os.pathsep.join(str(Path(one).absolute()) for one in sys.path)}
+            environment = {**os.environ, "TMPDIR": folder, "PYTHONPATH": os.pathsep.join(str(Path(entry).absolute()) for entry in sys.path)}
             pipes: dict[str, Any] = {"stdin": subprocess.PIPE, "stdout": result}
             with suppress(BrokenPipeError), subprocess.Popen(command, cwd=folder, env=environment, process_group=0, **pipes) as process:
                 try:
@@ -108,5 +108,5 @@ class Workers:
                 if watched.memory_info().rss > self._limits.memory_mb * 10**6:
                     raise Refusal(413, f"this needs more than {self._limits.memory_mb} MB of memory, and was stopped", _BY_COMMAND)
             with suppress(OSError):
-                if sum(one.stat().st_size for one in folder.rglob("*")) > self._limits.memory_mb * 10**6:
+                if sum(path.stat().st_size for path in folder.rglob("*")) > self._limits.memory_mb * 10**6:
                     raise Refusal(413, f"this unpacks to more than {self._limits.memory_mb} MB, and was stopped", _BY_COMMAND)
