@@ -1,10 +1,11 @@
-"""Writes the current answer of every system, and records what changed. `kept/selection.py` reads.
+"""Writes the current answer of every system, and records what changed. The queries are in `selection.py`.
 
-A *source* (a fleet, or a kept deployment) has *systems*, and says for which day and policies they were judged. Systems of one source with
-the same summary share a row of *answers*, which says how many they are, as *answer_owners* does for each owner; *answer_terms* has what
-filters look for. So a count costs as much as there are different answers, however many systems have them. The id of an answer sorts as
-lists do: the worst status first, then by the next end. Beside each count, `kept` says how many of them are rows of a fleet that a
-deployment stands for.
+A *source* is a fleet or a stored deployment. It has *systems*, and records the date and policies by which they were judged. Systems of one
+source with the same summary share a row of *answers*, which holds their number; *answer_owners* holds it for each owner, and *answer_terms*
+has the values that filters search for. So the cost of a count depends on the number of different answers, not of systems.
+
+Answer ids sort in the order of lists: the worst status first, then by the next end of support. Beside each count, the column `kept` is the
+number of those systems that are fleet rows which were also saved as deployments.
 """
 
 from __future__ import annotations
@@ -33,11 +34,11 @@ from supportable.serve.notify.reminders import record_reminders
 FOLDED_MAX = 150
 """Systems are searched and sorted by this many characters of their name: PostgreSQL limits an index entry to 2,704 bytes."""
 NO_OWNER = "(none)"
-"""The owner of systems that have none, so that a filter can ask for them."""
+"""The stored owner of systems that have none, so that a filter can select them."""
 
 
 class Judged(NamedTuple):
-    """A system of a source. `answer` is the place of its summary; `facts` is a row of a fleet as JSON, and empty for a deployment."""
+    """A system of a source. `answer` is the index of its summary; `facts` is a fleet's row as JSON, and empty for a deployment."""
 
     key: str
     name: str
@@ -74,7 +75,7 @@ def new_run() -> str:
 
 
 def system_id(source: Source, key: str) -> str:
-    """Return the id of a system, which stays while its key does."""
+    """Return the id of a system, which is stable for as long as its key is."""
     return sha256(ascii((source.id, key)).encode()).hexdigest()[:20]
 
 
@@ -94,7 +95,7 @@ def store_answers(
     notes: Notes,
     how: Storing = _PLAIN,
 ) -> None:
-    """Make these the systems of a source, in the caller's transaction. Only rows that differ are written."""
+    """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
     tenant, ids = source.tenant, [_answer_id(source, summary) for summary in summaries]
     new = {
         system_id(source, system.key): _Row(ids[system.answer], system.name, term(system.owner) or NO_OWNER, system.facts)
@@ -146,7 +147,7 @@ def stored_summary(database: Database, source: Source) -> Summary:
 
 
 def count_kept(database: Database, tenant: str) -> None:
-    """Write how many rows of each answer a deployment stands for; due whenever rows, or the origins of deployments, have changed."""
+    """Recount the fleet rows that were saved as deployments. Call it whenever rows, or the origins of deployments, have changed."""
     query = (
         "SELECT s.owner, s.answer FROM deployments d CROSS JOIN systems s WHERE d.tenant = ? AND s.tenant = d.tenant AND s.id = d.origin"
     )
@@ -158,7 +159,7 @@ def count_kept(database: Database, tenant: str) -> None:
 
 
 def store_plan(database: Database, source: Source, pairs: Iterable[tuple[str, str]]) -> None:
-    """Keep which systems the lines of the newest plan of a fleet are about, as pairs of a line and a system."""
+    """Store which systems the lines of a fleet's latest plan refer to, as pairs of a line and a system."""
     database.write("DELETE FROM plan_lines WHERE tenant = ? AND fleet = ?", source.tenant, source.fleet)
     database.write_each("INSERT INTO plan_lines VALUES (?, ?, ?, ?)", ((source.tenant, source.fleet, *pair) for pair in sorted(pairs)))
 
@@ -171,7 +172,7 @@ def _add_answers(database: Database, source: Source, answers: Mapping[str, Summa
 
 
 def _count(database: Database, tenant: str, old: Iterable[_Row], new: Iterable[_Row]) -> None:
-    """Write how many systems have each answer, in all and by owner."""
+    """Write how many systems have each answer, in total and by owner."""
     before, after = (Counter((row.owner, row.answer) for row in rows) for rows in (old, new))
     database.write_each(
         "INSERT INTO answer_owners VALUES (?, ?, ?, ?, 0) ON CONFLICT (tenant, owner, answer) DO UPDATE SET systems = excluded.systems",

@@ -1,6 +1,7 @@
-"""Reads the record of changes, which `kept/answers.py` writes. A *run* is one judging of one source that changed answers.
+"""Reads the record of changes, which `answers.py` writes.
 
-Of a selection, tenant, owners, fleet, every_row, ids, change and run count here: a system that is gone has nothing else.
+A *run* is one judging of a source, or one pass over many deployments, that changed answers. Only these parts of a selection apply here,
+because a system that was removed has no others: tenant, owners, fleet, every_row, ids, change and run.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
@@ -15,7 +16,9 @@ from supportable.serve.kept.selection import Selection, Where
 
 
 class Change(NamedTuple):
-    """`kind` is one of `KINDS`, `cause` one of facts, mapping, policy and day; a status is empty where there was, or is, no system."""
+    """`kind` is one of `KINDS`, and `cause` is facts, mapping, policy or day. A status is empty if the system did not exist at that
+    time.
+    """
 
     id: str
     run: str
@@ -46,7 +49,7 @@ def _where(chosen: Selection) -> Where:
 
 
 def changes(database: Database, chosen: Selection, *, after: str = "", limit: int) -> list[Change]:
-    """Return changes after the one with an id: the newest run first, and of a run the worst."""
+    """Return the changes that follow an id: the newest run first, and within a run the worst change first."""
     where = _where(chosen)
     # An id begins with its run.
     where.add("c.id > ?", max(after, chosen.run))

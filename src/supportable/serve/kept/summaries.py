@@ -1,4 +1,4 @@
-"""An answer -> `Summary`: the parts of it that lists show and filter by, as the database keeps them. Nothing is judged here."""
+"""The summary of an answer: the parts that lists show and filter by, in the form that the database stores."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ STATUSES = {
     IN_SUPPORT: "In support (life cycle only)",
     **{status: LABELS[status] for status in (CONDITIONAL, SUPPORTED)},
 }
-"""The statuses that lists tell apart, with their labels, the worst first."""
+"""The statuses that lists distinguish, with their labels, the worst first."""
 STATUS_TONES = {**TONES, ENDED: "limited", IN_SUPPORT: "silent"}
 KINDS_OF_OPEN = (ENDED, OPEN, IN_SUPPORT)
 PROBLEM, QUESTION, PRODUCT, END = "problem", "question", "product", "end"
@@ -32,7 +32,7 @@ _UNNAMED = ("other", "none")
 
 
 class Finding(NamedTuple):
-    """What is wrong, the fix, and what would lift it had it been bought."""
+    """A problem, its fix, and the purchase that would remove it."""
 
     status: str
     text: str
@@ -41,12 +41,12 @@ class Finding(NamedTuple):
 
     @property
     def words(self) -> str:
-        """The text, with what would lift it."""
+        """The text, with the purchase that would remove the problem."""
         return f"{self.text.rstrip('.')}, unless {self.unless}." if self.unless else self.text
 
 
 class Summary(NamedTuple):
-    """`status` is a key of `STATUSES`. `product` and `system` are for showing; `products` has every name that a filter finds it by."""
+    """`status` is a key of `STATUSES`. `product` and `system` are for display; `products` has every name by which a filter finds it."""
 
     status: str
     headline: str
@@ -62,11 +62,11 @@ class Summary(NamedTuple):
 
     @property
     def plain_status(self) -> str:
-        """The status that programs get."""
+        """The status that the API reports."""
         return OPEN if self.status in KINDS_OF_OPEN else plain_status(self.status)
 
     def as_answer(self) -> Answer:
-        """Return as much of the answer as it holds."""
+        """Return an answer with the parts that the summary has."""
         findings = tuple(Problem("", "", *problem, "", "", "", ()) for problem in self.problems)
         questions = tuple(Asked(text, (), "") for text in self.questions)
         assumed = tuple(Assumed(text, (), None, True, "", if_so=text) for text in self.conditions)
@@ -75,7 +75,7 @@ class Summary(NamedTuple):
         )
 
     def terms(self) -> set[tuple[str, str, str]]:
-        """Return what filters find it by: kind, day and text."""
+        """Return the kind, date and text of each value by which filters find it."""
         asked = self.questions[:1] if self.plain_status == OPEN else ()
         texts = {PROBLEM: [problem.words for problem in self.problems], QUESTION: (*asked, *self.not_covered), PRODUCT: self.products}
         undated = {(kind, "", term(text)) for kind, some in texts.items() for text in some}
@@ -83,7 +83,7 @@ class Summary(NamedTuple):
 
 
 def term(text: str) -> str:
-    """Return a text as a filter in an address gives it back."""
+    """Return text in the normalised form that survives a round trip through a filter in a URL."""
     return " ".join(text.replace("\0", " ").split())[:TERM_MAX].strip()
 
 
@@ -93,7 +93,9 @@ def listed_status(answer: Answer) -> str:
 
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
-    """Return the summary of the answer for a deployment with its derived facts, of whose releases these `endings` are known."""
+    """Return the summary of an answer. `deployment` includes its derived facts, and `endings` are the end-of-support dates of its
+    releases.
+    """
     others = [f"{release.name} {name}" for release in release_fields() for name in _names(deployment, release.field)]
     product, release, systems = (_names(deployment, field) for field in ("workload.product", "workload.release", "nodes.os.release"))
     platform = (*_names(deployment, "cluster.service"), *_names(deployment, "nodes.hypervisor"))
@@ -114,7 +116,7 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
 
 
 def with_end_of_answer(endings: Iterable[Ending], answer: Answer) -> tuple[Ending, ...]:
-    """Return the ends of releases, and the day until which the answer holds where that is another one; the next first."""
+    """Return the end-of-support dates, and the date until which the answer is valid if that is another one; the earliest first."""
     found = set(endings)
     if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {ending.day for ending in found}:
         found.add(Ending(answer.until, answer.ends))
@@ -129,19 +131,19 @@ def _names(deployment: Deployment, field: str) -> list[str]:
 
 
 def summary_text(summary: Summary) -> str:
-    """Return what is kept."""
+    """Return the stored form of a summary."""
     return json.dumps(summary._asdict(), separators=(",", ":"))
 
 
 def summary_from(text: str) -> Summary:
-    """Return what `summary_text` wrote."""
+    """Parse the stored form of a summary."""
     plain: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in json.loads(text).items()}
     problems, endings = tuple(Finding(*fields) for fields in plain["problems"]), tuple(Ending(*fields) for fields in plain["endings"])
     return Summary(**plain)._replace(problems=problems, endings=endings)
 
 
 def change_of(before: Summary | None, after: Summary | None) -> tuple[str, str] | None:
-    """Return how an answer changed and why, as `fleet diff` has it; conditions that come or go count, too."""
+    """Return how an answer changed and why, as `fleet diff` reports it. Conditions that appear or disappear count too."""
     if before is None or after is None:
         return ("new", after.headline) if after else ("gone", before.headline) if before else None
     found = change_between(before.as_answer(), after.as_answer())

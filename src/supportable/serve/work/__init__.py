@@ -1,1 +1,1 @@
-"""Work that is long, or reads what a stranger wrote: each piece in a process of its own, within limits of time and memory."""
+"""Tasks that take long or read untrusted files. Each runs in its own process, with limits on time and memory."""

@@ -1,4 +1,4 @@
-"""What a worker does to renew a fleet: it answers for every row, and stores the answers itself, so that none passes through the server."""
+"""The worker task that judges a fleet. It stores the answers itself, so that they do not pass through the server's memory."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _ROWS_AT_ONCE = 1_000
 
 
 def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: Storing) -> None:
-    """Judge a fleet as `fleet check` does; store nothing where it was changed or deleted meanwhile."""
+    """Judge a fleet as `fleet check` does. Nothing is stored if the fleet was changed or deleted in the meantime."""
     from supportable.fleet.engines.derived import with_derived
 
     asked, packs = laid_out(fleet, question), compiled_packs(question)
@@ -59,7 +59,7 @@ def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: 
 
 
 def _rows(batch: Any) -> Iterator[dict[str, Any]]:
-    """Yield the rows of a batch without what they do not say."""
+    """Yield the rows of a batch without their empty cells."""
     said = batch.select([name for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)])
     for start in range(0, said.num_rows, _ROWS_AT_ONCE):
         yield from map(_without_empty, said.slice(start, _ROWS_AT_ONCE).to_pylist())

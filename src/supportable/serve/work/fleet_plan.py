@@ -1,4 +1,4 @@
-"""What a worker does for the page "What helps most": it plans for a fleet, and stores which systems each line of the plan is about."""
+"""The worker task that plans for a fleet, and stores which systems each line of the plan refers to."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from supportable.fleet.plans import ConfigurationPlan
 
 LINES = "lines"
-"""Beside the formats of the report: its content as JSON, each line with the value of the filter `plan` that finds its systems."""
+"""An additional format of the report: its content as JSON, where each line has the value of the filter `plan` that finds its systems."""
 _LISTS = {
     "walls": "What no plan can change",
     "short": "What ends early all the same",

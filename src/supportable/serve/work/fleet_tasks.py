@@ -1,4 +1,4 @@
-"""What workers do with the export of a fleet. Its files are put into the worker's empty folder, and nothing else is opened."""
+"""Worker tasks for the export of a fleet. Its files are written into the worker's empty folder, and no other file is opened."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ SAMPLES = 3
 
 
 def check_mapping(mapping: str, files: Collection[str]) -> None:
-    """Raise for a mapping with mistakes, or one that names a file which was not uploaded with it."""
+    """Raise an error for a mapping that has mistakes, or that names a file which was not uploaded with it."""
     members = read_mapping(mapping, MAPPING).members
     if members is not None and members.file not in files:
         hint = "upload the list of clusters with the export, and write its name without a folder"
@@ -35,7 +35,7 @@ def check_mapping(mapping: str, files: Collection[str]) -> None:
 
 
 def look_at(upload: Path, sheet: str | None = None) -> dict[str, Any]:
-    """Return the mapping that is proposed for an export, the most frequent values of each column, and the clusters it makes."""
+    """Return the proposed mapping for an export, the most frequent values of each column, and a preview of its clusters."""
     shutil.copyfile(upload, upload.name)
     with open_inventory(upload.name, sheet=sheet) as inventory:
         columns = {column.name: [text[:60] for text, _ in column.values[:SAMPLES]] for column in looks_of(inventory)}
@@ -70,7 +70,7 @@ def report(fleet: KeptFleet, question: Question, *, kind: str, until: str) -> Ma
 
 
 def laid_out(fleet: KeptFleet, question: Question) -> judging.Asked:
-    """Write the files of a fleet into the working folder, and return how it is to be judged."""
+    """Write the files of a fleet into the working folder, and return the question for judging them."""
     with open_database(fleet.database) as database:
         for name, digest in fleet.files:
             row = database.row("SELECT data FROM fleet_files WHERE tenant = ? AND digest = ? LIMIT 1", fleet.tenant, digest)
@@ -91,5 +91,5 @@ def laid_out(fleet: KeptFleet, question: Question) -> judging.Asked:
 
 
 def say_progress(so_far: int | str) -> None:
-    """Tell the server how many systems were read, or what else is being done."""
+    """Report to the server how many systems were read, or what the worker is doing."""
     Path(PROGRESS).write_text(so_far if isinstance(so_far, str) else f"{many(so_far, 'system')} read", encoding="utf-8")

@@ -1,4 +1,4 @@
-"""What workers do about one deployment or case. Each imports what it needs, for each runs in a new process."""
+"""Worker tasks for one deployment or case. Each runs in a new process, so each imports only what it needs."""
 
 from __future__ import annotations
 
@@ -16,21 +16,21 @@ from supportable.serve.kept.known import Knowledge, text_of
 
 UNPACKED_MAX = 512 * 1024 * 1024
 UNNAMED = "\0"
-"""The name of a deployment whose evidence has none."""
+"""The placeholder name of a deployment whose evidence does not name it."""
 LEFT_OPEN = "left open"
-"""Beside the formats of a plan: its questions and assumptions as JSON, for the forms that answer them."""
+"""An additional format of a plan: its questions and assumptions as JSON, for the forms that answer them."""
 Report = Mapping[str, str]
-"""One report by format."""
+"""The text of one report in each format."""
 
 
 def read_uploads(files: Sequence[tuple[str, Path | bytes]]) -> str:
-    """Return what files say, as it is kept."""
+    """Return the facts in uploaded files, in their stored form."""
     given = [(name, file.read_bytes() if isinstance(file, Path) else file) for name, file in files]
     return text_of(Knowledge(read_files(given, name=UNNAMED, bytes_max=UNPACKED_MAX)))
 
 
 def read_values(values: Mapping[str, Any]) -> str:
-    """Return what plain values say, as it is kept."""
+    """Return the facts in plain values, in their stored form."""
     return text_of(Knowledge(Reading(deployment_from(values, name=UNNAMED), (), ())))
 
 
@@ -50,7 +50,7 @@ def plan(reading: Reading, question: Question, *, until: str, path: bool) -> Rep
 
 
 def timeline(reading: Reading, question: Question) -> Report:
-    """Return a deployment over time."""
+    """Return the timeline of a deployment."""
     from supportable.timeline import make
 
     found = make.timeline_of(reading, question)
@@ -58,7 +58,7 @@ def timeline(reading: Reading, question: Question) -> Report:
 
 
 def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> Report:
-    """Return every course that the policy of a case allows."""
+    """Return every course of a case that its policy allows."""
     from supportable.case import casework, html, moments, rehearsing
 
     with closing(casework.store_at(store)) as opened:
@@ -67,7 +67,7 @@ def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> R
 
 
 def import_case(store: str, upload: Path) -> str:
-    """Keep an exported case, and return its id."""
+    """Import an exported case, and return its id."""
     from supportable.case import casework
 
     with closing(casework.store_at(store)) as opened:
@@ -76,7 +76,7 @@ def import_case(store: str, upload: Path) -> str:
 
 
 def verdicts(reading: Reading, question: Question) -> Report:
-    """Return the answer with all that the documents say, rule by rule."""
+    """Return the full report: the answer, and the outcome of every rule."""
     from supportable.advisor import Advisor
 
     advice = Advisor(packs=question.packs).check(reading)
@@ -84,7 +84,7 @@ def verdicts(reading: Reading, question: Question) -> Report:
 
 
 def waiver_letter(reading: Reading, question: Question, *, clause: str) -> str:
-    """Return the letter that asks for an exception to a clause."""
+    """Return the letter that requests a waiver of a rule."""
     from supportable.policy.clauses import Level
     from supportable.waivers import why_not
 

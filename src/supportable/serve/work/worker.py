@@ -1,6 +1,6 @@
-"""The process of one piece of work: reads what to call from standard input, and writes the result or the refusal to standard output.
+"""The worker process: reads a task from standard input, and writes its result or error to standard output.
 
-It yields the processor to the server, and on POSIX ends when the server does: standard input stays open as long as the server lives.
+On POSIX it exits when the server does, because standard input stays open for as long as the server lives.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ def _end_with_server() -> None:
 
 
 def main() -> None:
-    """Do the work."""
+    """Run the task."""
     gc.set_threshold(200_000, 50, 50)
     vocabularies, task = pickle.load(sys.stdin.buffer)  # noqa: S301 - written by the server
     vocabulary.add(vocabularies)

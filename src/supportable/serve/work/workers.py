@@ -1,7 +1,7 @@
-"""A function -> its result, worked out in a process of its own that is ended when it takes too long or too much.
+"""Runs a function in a separate process, which is killed if it takes too much time, memory or disk space.
 
-In: a function of a module with its arguments (`functools.partial`). Out: a future. Memory is watched from outside, because limits on the
-address space refuse what DuckDB and Arrow reserve and never use.
+The function must be importable, with its arguments bound by `functools.partial`. Memory is watched from outside, because a limit on the
+address space would refuse the memory that DuckDB and Arrow reserve and never use.
 """
 
 from __future__ import annotations
@@ -28,13 +28,13 @@ from supportable.serve.refusals import Refusal, with_problems
 _Result = TypeVar("_Result")
 AT_ONCE, WAITING = 2, 8
 PROGRESS = "+progress"
-"""The file in its folder in which a worker says how far it has come; no upload is called so."""
+"""The file in its folder to which a worker writes its progress. No upload can have this name."""
 _LOOK_S = 0.05
 _BY_COMMAND = "send less at once, or use the command `supportable`, which has no such limit"
 
 
 class Limits(NamedTuple):
-    """What one piece of work may take; of the disk as much as of memory."""
+    """The limits of one task. `memory_mb` also limits its use of the disk."""
 
     time_s: float
     memory_mb: int
@@ -42,14 +42,14 @@ class Limits(NamedTuple):
 
 @dataclass
 class Progress:
-    """How far a piece of work has come, in its own words; set `cancelled` to end it."""
+    """The progress that a task reports. Set `cancelled` to stop it."""
 
     text: str = ""
     cancelled: bool = False
 
 
 class Workers:
-    """A lane of work: so many at once, so many waiting, the rest refused."""
+    """A pool that runs `AT_ONCE` tasks, queues `WAITING` more, and refuses the rest."""
 
     def __init__(self, scratch: Path, limits: Limits) -> None:
         self._scratch, self._limits = scratch, limits
@@ -57,7 +57,7 @@ class Workers:
         self._stopped = Event()
 
     def start(self, task: Callable[[], _Result], progress: Progress | None = None) -> Future[_Result]:
-        """Begin a piece of work; it runs in an empty folder, which is gone afterwards."""
+        """Start a task. It runs in an empty folder, which is deleted afterwards."""
         if not self._places.acquire(blocking=False):
             raise Refusal(503, "the console has too much to do", "repeat in a few seconds")
         future = self._threads.submit(self._run, task, progress or Progress())
@@ -65,7 +65,7 @@ class Workers:
         return future
 
     def stop(self) -> None:
-        """End all work."""
+        """Stop all tasks."""
         self._stopped.set()
         self._threads.shutdown(cancel_futures=True)
 
