@@ -9,7 +9,6 @@ import time_machine
 from running_console import EXAMPLES
 from stored_deployments import add_reading, renewal_of
 from supportable.advisor import Advisor
-from supportable.answer.endings import life_cycles_of
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading, read_evidence
 from supportable.evidence.waiver import Ending, Waiver
@@ -21,6 +20,7 @@ from supportable.serve.kept.folder import Folder
 from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
 from supportable.serve.kept.selection import Selection
 from supportable.serve.kept.summaries import summary_of
+from supportable.serve.notify import events
 
 
 def cluster(name, system, service, *, nodes=("first", "second"), domains=("a.example",) * 2, node=None, **more):
@@ -74,7 +74,7 @@ def judged(advisor, readings):
     found = {}
     for name, reading in readings.items():
         answer, judgement, *_ = advisor.check(knowledge_from(text_of(Knowledge(reading))).reading)
-        found[name] = (clock.today(), summary_of(answer, judgement.deployment, life_cycles_of(judgement).endings))
+        found[name] = (clock.today(), summary_of(answer, judgement.deployment, deployment_answers.endings_of(judgement)))
     return found
 
 
@@ -141,6 +141,21 @@ def test_equal_facts_are_judged_once_and_each_answer_is_still_its_own(tmp_path, 
 
     assert stored(folder) == judged(advisor, readings)
     assert "beta3-first" in repr(stored(folder)["beta3"]) and counting.checks < len(readings)
+
+
+def test_the_release_of_one_node_ends_whatever_the_others_run(tmp_path, advisor):
+    """A cluster gets its reminder although a node has not reported yet, or the list of nodes is incomplete."""
+    reported = {"name": "first", "os": {"release": "RHEL 9"}}
+    lists = {"silent": [reported, {"name": "second"}], "partial": {"partial": True, "items": [reported]}, "none": [{"name": "second"}]}
+    facts = {name: deployment_from({"nodes": nodes, "cluster": {"service": "pacemaker"}}) for name, nodes in lists.items()}
+    folder, _, renewal = prepared(tmp_path, advisor, {name: Reading(deployment, (), ()) for name, deployment in facts.items()})
+
+    with time_machine.travel(noon("2032-05-01")):
+        renewal.check()
+
+    with open_database(folder.database) as database:
+        reminders = {event.name: event.details["date"] for _, event, _ in events.at_stage(database, events.READY)}
+    assert reminders == {"silent": "2032-05-31", "partial": "2032-05-31"}
 
 
 def test_a_pass_over_many_deployments_is_one_run_and_a_broken_one_stops_no_other(tmp_path, advisor, monkeypatch, caplog):

@@ -8,9 +8,10 @@ from functools import cached_property
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
-from supportable.answer.endings import life_cycles_of
+from supportable.answer.endings import Ending, life_cycles_of
 from supportable.errors import Problem, SupportableError
 from supportable.evidence.read import Reading
+from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Pack
 from supportable.policy.load import whole_packs
 from supportable.serve import clock
@@ -23,6 +24,7 @@ from supportable.serve.kept.known import knowledge_from
 from supportable.serve.kept.sources import Basis, Source
 from supportable.serve.kept.summaries import Summary, summary_of
 from supportable.serve.refusals import Refusal
+from supportable.verdict.judge import Judgement
 
 BATCH = 100
 """Answers per commit. Requests that write wait for one batch at most."""
@@ -38,6 +40,24 @@ class Result(NamedTuple):
     summary: Summary
     day: str
     due: str
+
+
+def _known_nodes_only(deployment: Deployment) -> Deployment | None:
+    """Return the deployment with only the nodes whose release is known, if it has such nodes and may have others."""
+    nodes = deployment.listing("nodes")
+    known = tuple(node for node in nodes.items if "nodes.os.release" in node.values)
+    if not known or (nodes.complete and len(known) == len(nodes.items)):
+        return None
+    return deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=known, complete=True)})
+
+
+def endings_of(judgement: Judgement) -> tuple[Ending, ...]:
+    """Return the end-of-support dates of a deployment. The release of a node ends whatever the nodes run that have not reported."""
+    endings = life_cycles_of(judgement).endings
+    if (known := _known_nodes_only(judgement.deployment)) is None:
+        return endings
+    listed = {ending.text for ending in endings}
+    return (*endings, *(ending for ending in life_cycles_of(judgement._replace(deployment=known)).endings if ending.text not in listed))
 
 
 class DeploymentAnswers:
@@ -59,9 +79,10 @@ class DeploymentAnswers:
     def result_of(self, advice: Advice) -> Result:
         """Return what is stored of an answer."""
         judgement = advice.judgement
-        reading = Reading(judgement.deployment, (), (), tuple(status.waiver for status in judgement.waivers))
-        summary = summary_of(advice.answer, judgement.deployment, life_cycles_of(judgement).endings)
-        return Result(summary, judgement.as_of, self.due_dates.for_reading(reading, judgement.as_of))
+        waivers, day = tuple(status.waiver for status in judgement.waivers), judgement.as_of
+        judged = filter(None, (judgement.deployment, _known_nodes_only(judgement.deployment)))
+        due = min(self.due_dates.for_reading(Reading(deployment, (), (), waivers), day) for deployment in judged)
+        return Result(summary_of(advice.answer, judgement.deployment, endings_of(judgement)), day, due)
 
     def store(self, database: Database, source: Source, result: Result, *, digest: str = "", run: str = "") -> None:
         """Store an answer in the caller's transaction; with a `digest`, only if the last reading still has it."""

@@ -13,7 +13,7 @@ from itertools import chain, count, takewhile
 from typing import NamedTuple
 
 from supportable.advisor import Advice
-from supportable.answer.endings import Ending, life_cycles_of
+from supportable.answer.endings import Ending
 from supportable.answer.questions import is_known
 from supportable.evidence.read import Reading
 from supportable.pages.status import plain_status, shown_status
@@ -23,6 +23,7 @@ from supportable.serve.asking import answers_of, typed_answer
 from supportable.serve.changes import changes_between, is_same
 from supportable.serve.console import DEPLOYMENTS_MAX
 from supportable.serve.correcting import corrected
+from supportable.serve.deployment_answers import endings_of
 from supportable.serve.identity import name_for
 from supportable.serve.kept import keys, sources
 from supportable.serve.kept.answers import NO_OWNER, count_kept
@@ -280,7 +281,7 @@ def _standing(call: Call, deployment: str, rows: Sequence[Row]) -> Standing:
         headline=answer.headline,
         conditions=answer.conditions,
         since=since,
-        endings=with_end_of_answer(life_cycles_of(advice.judgement).endings, answer),
+        endings=with_end_of_answer(endings_of(advice.judgement), answer),
     )
 
 
