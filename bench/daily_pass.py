@@ -5,6 +5,7 @@
 The clusters are those of `fleet_estate.py`: each has its own names, and there are about a thousand different sets of facts. Passes run in
 this process on SQLite, with notifications for one recipient of all systems and one for each of 300 owners, up to the messages in the
 outbox. `fleet check` is a whole command, with its start. Times are processor time; the wall time of a pass includes its commits.
+The policy update is the same packs under another digest: everything is judged again and nothing changes. It does not include the restart.
 """
 
 from __future__ import annotations
@@ -15,13 +16,16 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from functools import partial
 from itertools import groupby, islice
 from pathlib import Path
+from typing import Any
+from unittest.mock import patch
 
 from fleet_courses import measured
 from fleet_estate import COLUMNS, MAPPING, save_estate
 
-from supportable.advisor import Advisor
+from supportable.advisor import Advice, Advisor
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
@@ -43,12 +47,20 @@ from stored_deployments import add_reading  # noqa: E402 - after the path is set
 
 FIRST = "2027-01-11"
 PASSES = (
-    ("first start, no answers stored", FIRST, ()),
-    ("an ordinary day", "2027-01-12", ()),
-    ("Windows Server 2016 has ended", "2027-01-13", ()),
-    ("a policy update (one more pack)", "2027-01-13", (ROOT / "examples" / "powerha",)),
+    ("first start, no answers stored", FIRST, "old"),
+    ("an ordinary day", "2027-01-12", "old"),
+    ("Windows Server 2016 has ended", "2027-01-13", "old"),
+    ("a policy update", "2027-01-13", "new"),
 )
 RECIPIENTS = (Recipient(MAIL, "all@example.com"), *(Recipient(MAIL, f"k{number}@example.com", (f"K{number}",)) for number in range(300)))
+
+
+class CountingAdvisor(Advisor):
+    checks = 0
+
+    def check(self, *arguments: Any, **options: Any) -> Advice:
+        self.checks += 1
+        return super().check(*arguments, **options)
 
 
 def clusters(file: Path, count: int) -> list[list[dict[str, str]]]:
@@ -91,10 +103,11 @@ def main(count: int = 10_000) -> None:
             database.commit()
         sample = [reading_of(nodes) for nodes in estate[:100]]
         del estate
-        for title, day, packs in PASSES:
-            advisor = Advisor(packs=packs)
-            renewal = Renewal(folder, advisor, lambda advisor=advisor, day=day: advisor.question(day), notify=True)
-            advisor.check(sample[0], as_of=FIRST)
+        advisor = CountingAdvisor()
+        advisor.check(sample[0], as_of=FIRST)
+        for title, day, policy in PASSES:
+            with patch("supportable.serve.renewal.policy_digest", return_value=policy):
+                renewal, advisor.checks = Renewal(folder, advisor, partial(advisor.question, day), notify=True), 0
             gc.freeze()
             gc.set_threshold(10_000, 10, 10)
             with open_database(folder.database) as database:
@@ -107,7 +120,7 @@ def main(count: int = 10_000) -> None:
                 assert database.rows("SELECT count(*) FROM sources WHERE policy = ? AND day = ?", renewal.policy, day)[0][0] == count
                 messages = outbox.counts(database)["pending"] - before
             times = f"{processor:7.2f} s ({wall:.2f} s wall){processor / reference:7.2f} times"
-            print(f"{title:<33}{due:>6} due{messages:>5} messages{times}", flush=True)
+            print(f"{title:<33}{due:>6} due{advisor.checks:>6} judged{messages:>5} messages{times}", flush=True)
         dates = DueDates(whole_packs((), (), advisor.question().cache))
         each = [list(due_within_a_year(dates, reading)) for reading in sample]
         days, mean = len({day for own in each for day in own}), sum(map(len, each)) / len(each)

@@ -110,6 +110,23 @@ def test_the_date_only_moves_forward_and_one_server_judges_at_a_time(folder, dat
     assert [tuple(row) for row in database.rows("SELECT cause FROM changes")] == [("day",)]
 
 
+def test_a_server_that_may_not_judge_shows_the_progress_and_the_failure_of_a_fleet(database, start):
+    """So its pages neither show an empty fleet nor wait for ever."""
+    old, new = start("old"), start("new")
+    database.write("INSERT INTO fleets VALUES ('local', 'f', 'f', '', '', 'not a mapping', '')")
+    database.write("INSERT INTO fleet_files VALUES ('local', 'f', 'export', 'f.csv', 'digest', ?)", b"name\na\n")
+    database.commit()
+    old.check()
+    assert old.pending("local") == [renewal.Pending("f", "on another server")]
+
+    new.check()
+    eventually(new._finished_jobs)
+    take_turns(new, old)
+
+    (failure,), (own,) = old.pending("local"), new.pending("local")
+    assert failure.problems and [problem.message for problem in failure.problems] == [problem.message for problem in own.problems]
+
+
 def test_of_two_servers_one_sends_and_the_other_goes_on_when_it_stops(folder, database, monkeypatch):
     """Every message arrives once, also after the database dropped the connection that held the lock."""
     monkeypatch.setattr(notifier, "POLL_S", 0.05)
