@@ -1,4 +1,4 @@
-"""The stored answers and their queries, on made-up systems: every count and list is what looking at each system gives."""
+"""The stored answers and their queries, on made-up systems: every count and list matches a check of each system."""
 
 import random
 from collections import Counter
@@ -118,7 +118,7 @@ def test_counts_and_pages_are_those_of_the_systems(database):
 
 
 def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database):
-    """The first answers are no change; what is taken back leaves no record; a deleted fleet leaves no row."""
+    """The first answers are no change; a rollback leaves no record; a deleted fleet leaves no row."""
     good, doubtful, bad = summary(), summary("supported-if"), summary("not-supported", ["It is old."])
     every = Selection("local")
     store(database, [("same", "Ann", good), ("breaks", "Ann", good), ("fixed", "Bö", bad), ("leaves", "", bad), ("doubt", "", good)])
@@ -149,7 +149,7 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
 
 
 def test_an_upgrade_to_a_release_with_an_extension_on_sale_is_better():
-    """One problem takes the place of another, but the new one can be lifted; the other way round it is worse."""
+    """One problem replaces another, but a purchase can remove the new one; the reverse is worse."""
     old = summary("not-supported", ["2012 has ended."])
     newer = summary("open")._replace(problems=(Finding("not-supported", "2016 has ended.", None, "you bought more"),))
 

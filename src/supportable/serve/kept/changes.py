@@ -4,7 +4,7 @@ A *run* is one judging of a source, or one pass over many deployments, that chan
 because a system that was removed has no others: tenant, owners, fleet, every_row, ids, change and run.
 """
 
-# ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
+# ruff: noqa: S608 - statements are built from constant parts; values are always bound
 
 from __future__ import annotations
 

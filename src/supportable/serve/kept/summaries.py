@@ -78,7 +78,7 @@ class Summary(NamedTuple):
         """Return the kind, date and text of each value by which filters find it."""
         asked = self.questions[:1] if self.plain_status == OPEN else ()
         texts = {PROBLEM: [problem.words for problem in self.problems], QUESTION: (*asked, *self.not_covered), PRODUCT: self.products}
-        undated = {(kind, "", term(text)) for kind, some in texts.items() for text in some}
+        undated = {(kind, "", term(text)) for kind, of_kind in texts.items() for text in of_kind}
         return undated | {(END, ending.day, term(ending.text)) for ending in self.endings}
 
 

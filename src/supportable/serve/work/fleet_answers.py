@@ -42,10 +42,10 @@ def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: 
                 if kind not in examples:
                     examples[kind], firsts[kind] = (derive(deployment_of_row(row)), []), place
             kinds = list(firsts)
-            for told, places in (endings.rows_having(with_derived(batch.take(list(firsts.values())))) if firsts else {}).items():
-                if isinstance(told, Ending):
+            for ending, places in (endings.rows_having(with_derived(batch.take(list(firsts.values())))) if firsts else {}).items():
+                if isinstance(ending, Ending):
                     for place in places:
-                        examples[kinds[place]][1].append(told)
+                        examples[kinds[place]][1].append(ending)
             say_progress(len(systems))
         notes = sources.Notes(noun_of(report := opened.report()), [*filter(None, [no_release(report)]), *about_rows(report)])
     summaries = [summary_of(answer, *examples[kind]) for kind, answer in enumerate(answering.answers(say_progress))]
@@ -60,9 +60,9 @@ def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: 
 
 def _rows(batch: Any) -> Iterator[dict[str, Any]]:
     """Yield the rows of a batch without their empty cells."""
-    said = batch.select([name for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)])
-    for start in range(0, said.num_rows, _ROWS_AT_ONCE):
-        yield from map(_without_empty, said.slice(start, _ROWS_AT_ONCE).to_pylist())
+    filled = batch.select([name for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)])
+    for start in range(0, filled.num_rows, _ROWS_AT_ONCE):
+        yield from map(_without_empty, filled.slice(start, _ROWS_AT_ONCE).to_pylist())
 
 
 def _without_empty(row: dict[str, Any]) -> dict[str, Any]:

@@ -23,10 +23,10 @@ if TYPE_CHECKING:
 LINES = "lines"
 """An additional format of the report: its content as JSON, where each line has the value of the filter `plan` that finds its systems."""
 _LISTS = {
-    "walls": "What no plan can change",
-    "short": "What ends early all the same",
+    "walls": "Blockers that no plan can fix",
+    "short": "Support still ends early",
     "offers": "Extended support",
-    "asks": "What to find out",
+    "asks": "More information needed",
 }
 
 
@@ -37,11 +37,11 @@ def plan_fleet(fleet: sources.KeptFleet, question: Question) -> Report:
     from supportable.fleet import plan
     from supportable.plan.make import Request
 
-    rows = Path("+plan.parquet")  # no upload is called so
+    rows = Path("+plan.parquet")  # no upload can have this name
     planned = plan.plan_fleet(laid_out(fleet, question), Request(), rows, say_progress, question.cache)
     lines = [{_id(line): line for line in _lines_of(plan)} for plan in planned.plans]
     keys, numbers = pyarrow.parquet.read_table(rows, columns=["key", "configuration"]).to_pydict().values()
-    # A row has no configuration where nothing is to be done.
+    # A row has no configuration if it needs no change.
     pairs = [(name, system_id(fleet.source, key)) for key, at in zip(keys, numbers, strict=True) if at is not None for name in lines[at]]
     with open_database(fleet.database) as database:
         database.spare_readers()
@@ -49,7 +49,7 @@ def plan_fleet(fleet: sources.KeptFleet, question: Question) -> Report:
         if fleet in sources.fleets(database, fleet.database):
             store_plan(database, fleet.source, pairs)
             database.commit()
-    texts = {name: line for own in lines for name, line in own.items()}
+    texts = {name: line for by_id in lines for name, line in by_id.items()}
     shown = _shown(planned, Counter(name for name, _ in pairs), texts)
     return {**{form: plan.render(planned, form, 80) for form in ("html", "json")}, LINES: json.dumps(shown)}
 

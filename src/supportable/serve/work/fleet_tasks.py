@@ -62,7 +62,7 @@ def report(fleet: KeptFleet, question: Question, *, kind: str, until: str) -> Ma
         planned = plan.plan_fleet(asked, Request(), None, say_progress, cache)
         return {form: plan.render(planned, form, 80) for form in ("html", "json")}
     if kind == "answers":
-        rows = Path("+answers.csv")  # no upload is called so
+        rows = Path("+answers.csv")  # no upload can have this name
         judging.check_fleet(asked, None, say_progress, cache, answers=f"spreadsheet:{rows}")
         return {"csv": rows.read_bytes().decode()}
     found = judging.check_fleet(asked._replace(plans_max=PLANS_MAX), None, say_progress, cache)

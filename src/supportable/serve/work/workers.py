@@ -30,7 +30,7 @@ AT_ONCE, WAITING = 2, 8
 PROGRESS = "+progress"
 """The file in its folder to which a worker writes its progress. No upload can have this name."""
 _LOOK_S = 0.05
-_BY_COMMAND = "send less at once, or use the command `supportable`, which has no such limit"
+_BY_COMMAND = "send less at a time, or use the `supportable` command, which does not have this limit"
 
 
 class Limits(NamedTuple):
@@ -59,7 +59,7 @@ class Workers:
     def start(self, task: Callable[[], _Result], progress: Progress | None = None) -> Future[_Result]:
         """Start a task. It runs in an empty folder, which is deleted afterwards."""
         if not self._places.acquire(blocking=False):
-            raise Refusal(503, "the console has too much to do", "repeat in a few seconds")
+            raise Refusal(503, "the console is busy", "try again in a few seconds")
         future = self._threads.submit(self._run, task, progress or Progress())
         future.add_done_callback(lambda _: self._places.release())
         return future
@@ -71,7 +71,7 @@ class Workers:
 
     def _run(self, task: Callable[[], Any], progress: Progress) -> Any:
         with tempfile.TemporaryDirectory(dir=self._scratch) as folder, tempfile.TemporaryFile(dir=self._scratch) as result:
-            # -P: uploads lie in the working folder, and are never imported. The path is ours, however this program was installed.
+            # -P keeps the uploads in the working folder from being imported. PYTHONPATH finds this program however it was installed.
             command = [sys.executable, "-P", "-m", "supportable.serve.work.worker"]
             environment = {**os.environ, "TMPDIR": folder, "PYTHONPATH": os.pathsep.join(str(Path(entry).absolute()) for entry in sys.path)}
             pipes: dict[str, Any] = {"stdin": subprocess.PIPE, "stdout": result}
@@ -81,7 +81,7 @@ class Workers:
                 finally:
                     process.kill()
             if process.returncode:
-                raise Refusal(500, "the work on this ended without a result", "the log of the console has the cause; please report it")
+                raise Refusal(500, "the task ended without a result", "the console's log has the cause; please report it")
             result.seek(0)
             status, value = pickle.load(result)  # noqa: S301 - written by our own process
         if status != 200:
@@ -97,16 +97,16 @@ class Workers:
         process.stdin.flush()
         while process.poll() is None:
             if self._stopped.wait(_LOOK_S):
-                raise Refusal(503, "the console is stopping", "repeat when it runs again")
+                raise Refusal(503, "the console is stopping", "try again when it has restarted")
             if progress.cancelled:
-                raise Refusal(503, "what this is about was changed or deleted meanwhile", "repeat the request")
+                raise Refusal(503, "the data was changed or deleted during the task", "try again")
             with suppress(OSError):
                 progress.text = (folder / PROGRESS).read_text(encoding="utf-8", errors="replace") or progress.text
             if time.monotonic() > end:
-                raise Refusal(413, f"this takes longer than {self._limits.time_s:g} seconds, and was stopped", _BY_COMMAND)
+                raise Refusal(413, f"the task took longer than {self._limits.time_s:g} seconds and was stopped", _BY_COMMAND)
             with suppress(psutil.Error):
                 if watched.memory_info().rss > self._limits.memory_mb * 10**6:
-                    raise Refusal(413, f"this needs more than {self._limits.memory_mb} MB of memory, and was stopped", _BY_COMMAND)
+                    raise Refusal(413, f"the task needed more than {self._limits.memory_mb} MB of memory and was stopped", _BY_COMMAND)
             with suppress(OSError):
                 if sum(path.stat().st_size for path in folder.rglob("*")) > self._limits.memory_mb * 10**6:
-                    raise Refusal(413, f"this unpacks to more than {self._limits.memory_mb} MB, and was stopped", _BY_COMMAND)
+                    raise Refusal(413, f"the upload unpacks to more than {self._limits.memory_mb} MB", _BY_COMMAND)
