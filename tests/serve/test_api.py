@@ -167,7 +167,7 @@ def test_the_status_follows_the_calendar_and_keys_end(tmp_path):
         first.api.post("/deployments", json={"words": SQL, "name": "sql"})
         token, cookie = first.token("calendar", days=5), next(iter(first.pages.cookies.values()))
         events = Calendar.from_ical(first.anybody.get("/api/v1/local/calendar.ics", params={"token": token}).text).events
-    assert (str(events[0].start), events[0]["summary"]) == ("2027-01-12", "Windows Server 2016 leaves support: 1 system")
+    assert (str(events[0].start), events[0]["summary"]) == ("2027-01-12", "Windows Server 2016 reaches end of support: 1 system")
 
     # Nothing sweeps old keys here, so it is their end that refuses them.
     unswept = "from supportable.serve.kept.database import Database as D; w = D.write\n"

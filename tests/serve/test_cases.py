@@ -83,7 +83,7 @@ def test_each_component_has_its_own_entries_and_letter(console):
     form = offered(console.pages.get(path, params={"kind": "component"}))
     assert console.pages.post(path, data={**form, "product": "Shield"}).status_code == 422
     page = console.pages.post(path, data={**form, "product": "<b>Shield", "component_kind": "antivirus", "maker": "Acme"})
-    assert "What may be done now about <b>Shield" in words(page) and "<b><b>" not in page.text
+    assert "Current duties and options about <b>Shield" in words(page) and "<b><b>" not in page.text
     console.pages.post(path, data={**offered(page), "kind": "act", "party": "support-provider", "act": "require-removal-for-help"})
 
     states = {name: console.api.get(path, params={"component": name}).json()["case"]["state"]["removal"] for name in ("Acme", "Nutanix")}
@@ -103,7 +103,7 @@ def test_each_component_has_its_own_entries_and_letter(console):
 
 
 def test_a_case_begins_with_words(console):
-    """The form takes the words that `ask` takes in place of a kept deployment."""
+    """The form takes the words that `ask` takes in place of a saved deployment."""
     page = console.pages.post("/new-case", data={"words": "Exchange SE DAG on Windows Server 2022 and Nutanix AHV"})
     assert "Nutanix AHV (hypervisor by Nutanix)" in page.text
     page = console.pages.post(page.url.path, data={**offered(page, "open"), "issue": "Failover hangs"})

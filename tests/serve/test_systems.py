@@ -1,4 +1,4 @@
-"""The overview, the table of systems and its files, in a real console with a fleet that got a newer export, and a kept deployment."""
+"""The overview, the table of systems and its files, in a real console with a fleet that got a newer export, and a saved deployment."""
 
 import csv
 import html
@@ -99,7 +99,7 @@ def test_the_files_of_one_owner_hold_nobody_else_and_only_text(console, systems)
     assert not any(f"{name}<" in page.text or f"{name}:" in calendar for name in set(systems) - own) and "Fabrikam" not in page.text
     assert "<script" not in page.text + page_of(console, "/systems").partition("<main")[2] and "<a " not in page.text
     assert [alarm["trigger"].dt for alarm in event.subcomponents] == [timedelta(days=-days) for days in (180, 90, 30)]
-    assert page_of(console, event["url"]).count('<th scope="row">') == 3 and event["summary"].endswith("2016 leaves support: 3 systems")
+    assert page_of(console, event["url"]).count('<th scope="row">') == 3 and event["summary"].endswith("2016 reaches end of support: 3 systems")
 
 
 def test_a_wrong_filter_is_refused_with_a_hint(console, systems):

@@ -1,4 +1,4 @@
-"""Cases, for pages and the API: listed, opened from a kept deployment, written to, and handed out. The store is that of `supportable case`.
+"""Cases, for pages and the API: listed, opened from a saved deployment, written to, and handed out. The store is that of `supportable case`.
 
 An entry names the receipt of the case as its writer saw it: what may be done depends on all that went before.
 """
@@ -120,7 +120,7 @@ def consequences(call: Call, case: CaseFile) -> list[str]:
 
 
 def open_case(call: Call) -> CaseFile:
-    """Open a case about a kept deployment."""
+    """Open a case about a saved deployment."""
     known = deployments.load(call, call["deployment"]).known
     involved = deployments.advice_for(call, known, as_of=call["as_of"]).answer.involved
     issuer, vendors = issuer_called(call["issuer"]), case_vendors(known.reading.deployment, involved)
@@ -192,7 +192,7 @@ def _reading(call: Call, case: CaseFile) -> Reading:
         return stated(case.deployment, [f"{call['field']}={call['value']}"])
     sent = learning.sent_knowledge(call)
     if (sent is None) == (not call["deployment"]):
-        raise Refusal(422, "new evidence is files and text, or a kept deployment", "send one of the two")
+        raise Refusal(422, "new evidence is files and text, or a saved deployment", "send one of the two")
     if sent is None:
         return learning.for_case(deployments.facts_alone(call, deployments.load(call, call["deployment"]).known))
     reading = learning.for_case(sent[1].reading)

@@ -30,7 +30,7 @@ def calendar(call: Call) -> bytes:
 
     systems.pending(call)
     made, chosen = Calendar(), systems.selected(call)
-    for name, value in (("prodid", "-//supportable//console//EN"), ("version", "2.0"), ("x-wr-calname", "Ends of support")):
+    for name, value in (("prodid", "-//supportable//console//EN"), ("version", "2.0"), ("x-wr-calname", "End-of-support dates")):
         made.add(name, value)
     # A calendar must hold something.
     for end in selection.by_term(call.database, chosen, END) or [Tally(clock.today(), "No end of support is known", {})]:

@@ -72,7 +72,7 @@ ENTRIES = {
     "ask": Entry("Ask for something", (_PARTY._replace(label="Who is asked"), _text("For what"), Input("until", "By which day", "day"))),
     "arrived": Entry("What was asked for has come", (Input("event", "Request", "number", default=0), _MORE)),
     "deadline": Entry("Agree on a deadline", (_PARTY, _ACT, Input("until", "By which day", "day", required=True))),
-    "evidence": Entry("New evidence", (FILES, PASTED, MACHINE, Input("deployment", "Or take what is known of a kept deployment"))),
+    "evidence": Entry("New evidence", (FILES, PASTED, MACHINE, Input("deployment", "Or take what is known of a saved deployment"))),
     "fact": Entry(
         "One fact about the deployment",
         (Input("field", "About", required=True), Input("value", "It is", required=True, help="As you would say it: yes, none, VMware.")),

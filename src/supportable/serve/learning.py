@@ -74,7 +74,7 @@ def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
     unclear = [words for words in reading.deployment.words if not words.fields]
     why = [Problem(f"`{words.words}` was not understood", Place(words.source.file, words.source.line)) for words in unclear]
     why += [Problem(reason, Place(file)) for file, reason in reading.unread]
-    why += [Problem("it holds no fact", Place(file)) for file in reading.silent if file not in {words.source.file for words in unclear}]
+    why += [Problem("it contains no facts", Place(file)) for file in reading.silent if file not in {words.source.file for words in unclear}]
     first = Problem("no fact was read, so nothing was kept", None, _FIELD_HINT if unclear else _FILES_HINT)
     raise with_problems(422, [first, *why[:_UNREAD_SHOWN]])
 

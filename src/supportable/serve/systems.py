@@ -1,4 +1,4 @@
-"""All systems, kept deployments and rows of fleets alike: the filter in an address -> a `Selection`; and one row of a fleet."""
+"""All systems, saved deployments and rows of fleets alike: the filter in an address -> a `Selection`; and one row of a fleet."""
 
 from __future__ import annotations
 
@@ -50,11 +50,11 @@ FILTER = (
     Input("ending", "What ends", help="The whole text of an end of support."),
     OWNER,
     FLEET,
-    Input("kept", "Kept deployments only", "flag"),
+    Input("kept", "Saved deployments only", "flag"),
     Input("name", "Name", most=200, help="The beginning of the name, in any case; `*` stands for anything."),
     CHANGE,
     RUN,
-    Input("plan", "Line of a plan", help="With `fleet`: as the page “What helps most” links to it."),
+    Input("plan", "Line of a plan", help="With `fleet`: as the fleet's Plan page links to it."),
 )
 AFTER = Input("after", "The cursor of `next`", most=8_000)
 
@@ -68,7 +68,7 @@ def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
 
 
 def selected_deployments(call: Call) -> Selection:
-    """Return the kept deployments of the address: `name` is any part of one, and `open` all that programs get as open."""
+    """Return the saved deployments of the address: `name` is any part of one, and `open` all that programs get as open."""
     chosen = selected(call, {"kept": True, "status": call["status"], "name": call.given.get("name") and f"*{call['name']}"})
     return chosen._replace(statuses=KINDS_OF_OPEN) if call["status"] == OPEN else chosen
 

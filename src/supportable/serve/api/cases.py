@@ -45,7 +45,7 @@ def list_cases(call: Call) -> Response:
 
 
 def open_case(call: Call) -> Response:
-    """Open a case about a kept deployment."""
+    """Open a case about a saved deployment."""
     return _recorded(call, cases.open_case(call))
 
 

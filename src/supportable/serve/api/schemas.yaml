@@ -227,11 +227,11 @@ Letters:
 ShownStatus: {enum: [supported, supported-if, limited, not-supported, open, ended, in-support, not-covered], description: The status as pages show it and filters take it.}
 Pending:
   type: array
-  description: Fleets (null for the kept deployments) that are being judged, or could not be. Their systems are missing or have earlier answers.
+  description: Fleets (null for the saved deployments) that are being judged, or could not be. Their systems are missing or have earlier answers.
   items: {type: object, required: [fleet, progress, errors], properties: {fleet: *maybe, progress: *text, errors: &texts {type: array, items: *text}}}
 System:
   type: object
-  description: A kept deployment, or a row of a fleet.
+  description: A saved deployment, or a row of a fleet.
   required: [id, name, owner, fleet, deployment, status, shown_status, headline, conditions, problems, questions, not_covered, endings, product, system, products, nodes, as_of, policy, page]
   properties:
     id: *text

@@ -1,4 +1,4 @@
-"""All systems, kept deployments and rows of fleets alike, and the record of their changes."""
+"""All systems, saved deployments and rows of fleets alike, and the record of their changes."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def _page(call: Call, items: Iterable[object], cursor: str, pending: object) -> 
 
 
 def list_systems(call: Call) -> Response:
-    """List kept deployments and rows of fleets with their answers: the worst first, then by the next end of support."""
+    """List saved deployments and rows of fleets with their answers: the worst first, then by the next end of support."""
     chosen, pending = systems.selected(call), _pending(call)
     rows, cursor = systems.page_of(call, selection.narrowed(call.database, chosen), call["limit"])
     return _page(call, map(_plain, rows), cursor, pending)

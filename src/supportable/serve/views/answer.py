@@ -1,4 +1,4 @@
-"""Advice -> what `answer.html.jinja` shows of it, for a question and for a kept deployment alike."""
+"""Advice -> what `answer.html.jinja` shows of it, for a question and for a saved deployment alike."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ _HEADLINES = (
 _WORKING = {
     "check": "Writing the full report",
     "forecast": "Writing the forecast",
-    LINES: "Working out what helps most",
+    LINES: "Computing the plan",
     "answers": "Writing the table of answers",
 }
 
@@ -54,7 +54,7 @@ def _state(fleet: Fleet) -> str:
 
 def _mapping(call: Call) -> Response:
     fleet = fleets.load(call)
-    if call.sent.get("form") == "mend" and call.sent.get("state") != _state(fleet):
+    if call.sent.get("form") == "mapping" and call.sent.get("state") != _state(fleet):
         # Its fields are numbered: what was entered for another mapping would land in the wrong ones.
         call.sent = {}
     text = MAPPING._replace(default=fleet.mapping)

@@ -46,7 +46,7 @@ def _in_words(asked: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[
         "fleet": f"Fleet: {fleet_names.get(asked.get('fleet', ''), asked.get('fleet'))}",
         "owner": f"Owner: {asked.get('owner')}",
         "name": f"Name: {asked.get('name')}",
-        "kept": "Kept deployments",
+        "kept": "Saved deployments",
         "change": f"Change: {asked.get('change')}",
         "plan": "In one line of the plan",
         "run": "Changed at one time",
