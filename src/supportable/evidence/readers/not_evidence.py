@@ -38,7 +38,7 @@ def not_evidence(evidence: Evidence) -> str | None:
     """Return why this file is not evidence, or `None` if it is not one of the known kinds.
 
     >>> not_evidence(Evidence("a.md", b"---\\ntitle: A\\nreleases:\\n  - releaseCycle: '1'\\n")).partition(":")[0]
-    "it contains product life-cycle dates, not evidence"
+    'it contains product life-cycle dates, not evidence'
     """
     if any(pattern.search(evidence.head) for pattern in _DATES):
         return "it contains product life-cycle dates, not evidence: import it with `supportable policy import-dates`"
