@@ -16,7 +16,7 @@ from supportable.cli import main
 
 MADE = Path(__file__).parent / "37ef321"
 REWORDED = {
-    " did this: ": ": ",
+    " did this: ": " action: ",
     "attribution suspected: the cluster": "the cluster",
     "` outcome open": "` is awaiting a result",
     "Happened:": "History:",
