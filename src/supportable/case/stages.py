@@ -37,7 +37,7 @@ _LABELS = {
     "closed: resolved": "resolved without removal",
     "closed: resolved after removal": "resolved after removal",
     "closed: referred, vendor engaged": "referred, vendor engaged",
-    "closed: referred, no vendor engaged": "referred, vendor not engaged",
+    "closed: referred, no vendor engaged": "referred, no vendor engaged",
     "closed: withdrawn": "withdrawn by the customer",
 }
 
