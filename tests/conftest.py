@@ -6,6 +6,7 @@ import atexit
 import gc
 import os
 import shutil
+import socket
 import tempfile
 from pathlib import Path
 
@@ -82,3 +83,11 @@ def process():
 def server() -> Server:
     """A running PostgreSQL server. Where CI runs, there must be one."""
     return shared_server()
+
+
+@pytest.fixture
+def refusing_port():
+    """A port on loopback that the test owns, and that refuses connections."""
+    with socket.socket() as owned:
+        owned.bind(("127.0.0.1", 0))
+        yield owned.getsockname()[1]

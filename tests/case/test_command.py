@@ -237,9 +237,9 @@ def test_a_full_disk_loses_nothing(case, place, tmp_path):
     assert case("case", "verify", "contoso-mail-1").stdout.startswith("contoso-mail-1: 1 event")
 
 
-def test_a_server_that_is_down_is_reported_in_a_sentence(command):
+def test_a_server_that_is_down_is_reported_in_a_sentence(command, refusing_port):
     """A PostgreSQL server that does not answer, and a password in its address, which is never repeated."""
-    done = command("case", "list", "--store", "postgresql://eva:hunter2@127.0.0.1:1/base")
+    done = command("case", "list", "--store", f"postgresql://eva:hunter2@127.0.0.1:{refusing_port}/base")
 
     assert_clear_error(done, "postgresql://")
     assert "hunter2" not in done.stderr

@@ -109,9 +109,9 @@ def test_a_killed_run_leaves_no_command_on_the_host(host, lab):
 
 def test_an_unreachable_host_and_a_missing_folder_give_no_outcome(host, lab):
     """Neither says anything about the issue; the reason says which it was, and what `ssh` said is kept."""
-    lab.write({"a": {"host": "nobody@127.0.0.1", "trigger": "true", "probe": "exit 0"}})
+    lab.write({"a": {"host": f"nobody@{host}", "trigger": "true", "probe": "exit 0"}})
     (trial,) = performed(lab, enough=1)
-    assert trial.reason == "`trigger` could not be reached: `ssh nobody@127.0.0.1` ended with exit code 255"
+    assert trial.reason == "`trigger` could not be reached: `ssh nobody@box` ended with exit code 255"
     assert (lab.out / "trials/0001-a/trigger.stderr.txt").read_text()
 
     lab.out = lab.folder / "other"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 import subprocess
 import sys
 import threading
@@ -137,9 +138,15 @@ def shown(url: str) -> str:
     ],
 )
 @pytest.mark.usefixtures("server")
-def test_no_password_reaches_a_message(url):
+def test_no_password_reaches_a_message(url, refusing_port, monkeypatch):
     """However a URL is wrong, neither its password nor a piece of it is reported."""
-    assert "hush" not in shown(url)
+
+    def unknown_host(*_, **__):
+        raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
+
+    monkeypatch.setattr(socket, "getaddrinfo", unknown_host)
+
+    assert "hush" not in shown(url.replace(":1/", f":{refusing_port}/"))
 
 
 def test_a_refused_password_is_reported_without_it(server):

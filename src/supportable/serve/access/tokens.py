@@ -15,7 +15,7 @@ DESCRIPTIONS = {
     "judge": "only ask questions",
     "calendar": "only read the calendar",
     "metrics": "only read the metrics",
-    "send": "only send evidence for one deployment",
+    "send": "only send a node's evidence",
     "audit": "only read the audit log",
 }
 
