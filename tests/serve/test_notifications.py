@@ -106,6 +106,15 @@ def test_a_run_is_one_message_for_each_recipient_with_only_their_systems(databas
     assert messages(database, EVERYBODY) == {}
 
 
+def test_a_change_without_a_problem_is_explained_by_the_headline(database):
+    """It names the condition."""
+    conditional = GOOD._replace(status="supported-if", headline="Supported if fencing is on", conditions=("fencing is on",))
+    for summary in (GOOD._replace(status="open"), conditional):
+        store(database, {"a": ("Red", summary)})
+
+    assert messages(database, RED)["red"][0]["data"]["items"][0]["explanation"][0] == conditional.headline
+
+
 def test_there_are_no_events_without_notifications_or_for_other_tenants(database):
     """Neither changes nor reminders."""
     for summary in (GOOD, BAD._replace(endings=(Ending("2027-02-01", "A ends"),))):

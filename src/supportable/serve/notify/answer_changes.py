@@ -30,7 +30,8 @@ def change_event(source: Source, change: dict[str, str], before: Summary | None,
         same = before.status == after.status
         summary = f"{label} ({_SAME_STATUS.get(change['kind'], 'changed') if same else f'was: {STATUSES[before.status]}'})"
         fixes = [f"Fix: {problem.fix}" for problem in after.problems if problem.fix and problem.text == change["why"]]
-        lines, details = [change["why"], *fixes], details | {"previous_status": before.status, "change": change["kind"]}
+        reason = change["why"] if before.problems or after.problems else after.headline
+        lines, details = [reason, *fixes], details | {"previous_status": before.status, "change": change["kind"]}
     return Event(
         kind=ANSWER_CHANGED,
         name=change["name"],
