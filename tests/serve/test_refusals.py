@@ -45,7 +45,7 @@ def test_a_token_can_do_what_it_may_until_it_is_revoked(console):
     assert [status(may, "GET", "/api/v1/local/cases") for may in tokens] == [200, 403, 403]
     assert [console.anybody.get(f"/api/v1/local/calendar.ics?token={one}").status_code for one in tokens.values()] == [401, 401, 200]
     assert {console.pages.post("/access", data={"name": "x", "days": days}).status_code for days in (0, 367)} == {422}
-    assert tokens["read"].encode() not in (console.folder / "console.sqlite").read_bytes()
+    assert not any(tokens["read"].encode() in path.read_bytes() for path in console.folder.glob("*.sqlite"))
 
     listed = re.search(r'(?s)<b>read</b>.*?name="token" value="(\w+)"', console.pages.get("/access").text)[1]
     console.pages.post("/access/revoke", data={"token": listed})
