@@ -12,6 +12,7 @@ from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.errors import SupportableError
+from supportable.files.installation import install_command
 from supportable.pages.html import sentence
 from supportable.pages.words import printable
 from supportable.plan.path.words import Deadline, PathPage, path_page
@@ -38,7 +39,7 @@ def render(planned: Planned) -> str:
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
-        raise SupportableError("calendar output requires `icalendar`", None, "pip install 'supportable[fleet]'") from None
+        raise SupportableError("calendar output requires `icalendar`", None, f"run `{install_command('fleet')}`") from None
     said = said_of(planned)
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)

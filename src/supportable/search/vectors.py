@@ -9,15 +9,14 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from supportable.errors import SupportableError, UsageError
+from supportable.files.installation import install_command
 
 try:
     import numpy as np
     import onnxruntime
     from tokenizers import Tokenizer
 except ImportError as error:
-    raise UsageError(
-        f"SUPPORTABLE_VECTORS needs the package `{error.name}`", None, "in the folder of supportable: pip install '.[vectors]'"
-    ) from None
+    raise UsageError(f"SUPPORTABLE_VECTORS needs the package `{error.name}`", None, f"run `{install_command('vectors')}`") from None
 
 TOKENS_MAX = 256
 TEXTS_MAX = 8

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from supportable.errors import SupportableError
 from supportable.evidence.names import issuer_name
+from supportable.files.installation import install_command
 from supportable.pages.words import printable
 from supportable.timeline.answers import OverTime
 from supportable.timeline.said import said_periods
@@ -31,7 +32,7 @@ def render(whole: OverTime, *, full: bool = False) -> str:
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
-        raise SupportableError("calendar output needs the `icalendar` package", None, "pip install 'supportable[fleet]'") from None
+        raise SupportableError("calendar output needs the `icalendar` package", None, f"run `{install_command('fleet')}`") from None
     name = printable(whole.reading.deployment.name)
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)

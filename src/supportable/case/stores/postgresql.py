@@ -28,6 +28,7 @@ from supportable.case.stores.store import (
     unknown_case,
 )
 from supportable.errors import CaseConflict, StoreError
+from supportable.files.installation import install_command
 from supportable.files.postgresql import URL_FORM, configure_session, connection_arguments, parameters_of_url, reason_told, server_shown
 
 if TYPE_CHECKING:
@@ -125,9 +126,7 @@ class PostgresqlStore:
         try:
             import psycopg
         except ImportError:
-            raise StoreError(
-                "a store in PostgreSQL needs the package `psycopg`", hint="run `python -m pip install 'supportable[server]'`"
-            ) from None
+            raise StoreError("a store in PostgreSQL needs the package `psycopg`", hint=f"run `{install_command('server')}`") from None
         self._psycopg = psycopg
         self._parameters = parameters_of_url(url, "the store")
         self._where = server_shown(self._parameters)

@@ -16,6 +16,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
 from supportable.errors import EngineError, Place, UsageError, reason_of
+from supportable.files.installation import install_command
 from supportable.fleet.engines import not_installed
 
 try:
@@ -128,7 +129,7 @@ def explain_errors(place: str) -> Iterator[None]:
             yield
     except ImportError as error:
         # This includes `PySparkImportError`.
-        raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", None, "`pip install 'supportable[spark]'`") from None
+        raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", None, f"run `{install_command('spark')}`") from None
     except (PySparkException, Py4JError) as error:
         text = str(error)
         sentence = sentence_of(text) or type(error).__name__

@@ -22,7 +22,7 @@ try:
 except ImportError as error:
     from supportable.errors import EngineError
 
-    raise EngineError(f"`{error.name}` is not installed", None, "pip install 'supportable[fleet]'") from None
+    raise EngineError(f"`{error.name}` is not installed", None, f"run `{install_command('fleet')}`") from None
 
 from numpy.typing import NDArray
 

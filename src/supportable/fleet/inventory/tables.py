@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import quote
 
 from supportable.errors import InventoryError, Place, SupportableError, UsageError, nearest
+from supportable.files.installation import install_command
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, quoted
 
@@ -184,9 +185,7 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
     try:
         import psycopg
     except ImportError:
-        raise failed(
-            f"{what} in PostgreSQL needs the package `psycopg`", None, "run `python -m pip install 'supportable[server]'`"
-        ) from None
+        raise failed(f"{what} in PostgreSQL needs the package `psycopg`", None, f"run `{install_command('server')}`") from None
     from supportable.files.postgresql import parameters_of_url, reason_told, server_shown
 
     parameters = parameters_of_url(url, what)

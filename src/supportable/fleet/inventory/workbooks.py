@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place, nearest
+from supportable.files.installation import install_command
 
 KINDS = (".xlsx", ".xlsm", ".xls", ".xlsb", ".ods")
 ROUNDED = "text from numbers"
@@ -32,7 +33,7 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     try:
         import python_calamine as calamine
     except ImportError:
-        hint = "run `python -m pip install 'supportable[fleet]'`, or save the sheet as CSV"
+        hint = f"run `{install_command('fleet')}`, or save the sheet as CSV"
         raise InventoryError("a workbook needs the package `python-calamine`", Place(str(path)), hint) from None
     try:
         with path.open("rb") as file:

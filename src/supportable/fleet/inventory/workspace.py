@@ -14,6 +14,7 @@ from types import TracebackType
 from typing import Any
 
 from supportable.errors import InventoryError, Place, reason_of
+from supportable.files.installation import install_command
 from supportable.fleet.inventory.interrupts import interruptible
 
 MEMORY_MB = 256
@@ -73,7 +74,7 @@ def require_libraries() -> None:
         import numpy  # noqa: F401
         import pyarrow  # noqa: F401
     except ImportError as error:
-        hint = "run `python -m pip install 'supportable[fleet]'`"
+        hint = f"run `{install_command('fleet')}`"
         raise InventoryError(f"inventories need the package `{error.name}`", hint=hint) from None
 
 

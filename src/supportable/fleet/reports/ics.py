@@ -15,6 +15,7 @@ from supportable.answer.sentences import day_in_words
 from supportable.errors import SupportableError
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import day_from
+from supportable.files.installation import install_command
 from supportable.fleet.reports.headline import groups_words, noun_of
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, kind_of, turn_words
@@ -34,7 +35,7 @@ def render_forecast(found: FleetForecast) -> str:
     try:
         from icalendar import Calendar, Event, Journal
     except ImportError:
-        raise SupportableError("a calendar needs `icalendar`", None, "pip install 'supportable[fleet]'") from None
+        raise SupportableError("a calendar needs `icalendar`", None, f"run `{install_command('fleet')}`") from None
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")

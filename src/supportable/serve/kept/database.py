@@ -17,6 +17,7 @@ from sqlite3 import Row as Row
 from typing import TYPE_CHECKING, Literal
 
 from supportable.errors import StoreError
+from supportable.files.installation import install_command
 from supportable.serve.kept.schema import STEPS
 from supportable.serve.kept.sqlite import SqliteSession, open_sqlite
 
@@ -139,7 +140,7 @@ def open_session(address: Path | str) -> AbstractContextManager[SqliteSession | 
 def open_url(url: str) -> AbstractContextManager[PostgresqlSession]:
     """Open a PostgreSQL database at the level below `Database`."""
     if url not in POOLS and (missing := [name for name in ("psycopg", "psycopg_pool") if find_spec(name) is None]):
-        hint = "in the folder of supportable: pip install '.[server]'"
+        hint = f"run `{install_command('server')}`"
         raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", None, hint)
     from supportable.serve.kept.postgresql import open_postgresql
 
