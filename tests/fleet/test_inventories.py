@@ -22,6 +22,7 @@ from supportable.errors import InventoryError, SupportableError, UsageError
 from supportable.facts.fact import Absent, Known
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
+from supportable.files.installation import install_command
 from supportable.fleet.inventory.inventories import open_inventory
 from supportable.fleet.inventory.mapping_files import read_mapping
 from supportable.fleet.inventory.normalise import Fleet
@@ -463,4 +464,4 @@ def test_without_the_extra_it_says_what_to_install(command, tmp_path):
     )
     said = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True).stdout
 
-    assert said == "inventories need the package `duckdb`\nhint: run `python -m pip install 'supportable[fleet]'`\n"
+    assert said == f"inventories need the package `duckdb`\nhint: run `{install_command('fleet')}`\n"

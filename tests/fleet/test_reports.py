@@ -22,6 +22,7 @@ from fleet_answers import HOSTILE_TEXTS, NO_DEPLOYMENT, NO_ISSUER, checks, diffs
 from html_page import Page
 from supportable.answer.sentences import day_in_words
 from supportable.errors import SupportableError
+from supportable.files.installation import install_command
 from supportable.fleet.reports import diff_text, forecast_text, ics
 from supportable.fleet.reports import html as fleet_html
 from supportable.fleet.reports import json as fleet_json
@@ -377,4 +378,4 @@ def test_a_calendar_without_its_library_says_what_to_install(monkeypatch):
 
     with pytest.raises(SupportableError, match="a calendar needs `icalendar`") as raised:
         ics.render_forecast(REAL[1])
-    assert raised.value.hint == "pip install 'supportable[fleet]'"
+    assert raised.value.hint == f"run `{install_command('fleet')}`"

@@ -18,6 +18,7 @@ from supportable.case.events import append
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
 from supportable.errors import StoreError, SupportableError, UsageError
+from supportable.files.installation import install_command
 
 
 @pytest.fixture
@@ -228,7 +229,7 @@ def test_without_the_client_one_sentence_says_what_to_install():
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
 
     assert done.stderr == ""
-    assert done.stdout == ("a store in PostgreSQL needs the package `psycopg`\nhint: run `python -m pip install 'supportable[server]'`\n")
+    assert done.stdout == f"a store in PostgreSQL needs the package `psycopg`\nhint: run `{install_command('server')}`\n"
 
 
 def test_a_bad_url_is_wrong_use():

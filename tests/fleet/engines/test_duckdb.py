@@ -14,6 +14,7 @@ from fleets import every_construct, numbered, odd_fleet
 from strategies import DOCUMENT, TIERS, clause
 from supportable.errors import EngineError
 from supportable.facts.conditions import All, Is, Order
+from supportable.files.installation import install_command
 from supportable.fleet.engines.arrow import RESULTS, save_parquet, schema_of, table_of
 from supportable.fleet.engines.duckdb import Limits, judge_table, judging
 from supportable.fleet.sql import pack_query
@@ -153,5 +154,5 @@ def test_a_missing_library_is_one_sentence(module, library, extra):
     )
     found = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
 
-    assert found.stdout == f"{library} is not installed\nhint: `pip install 'supportable[{extra}]'`\n"
+    assert found.stdout == f"{library} is not installed\nhint: run `{install_command(extra)}`\n"
     assert found.stderr == ""

@@ -21,6 +21,7 @@ try:
     import pyarrow as pa
 except ImportError as error:
     from supportable.errors import EngineError
+    from supportable.files.installation import install_command
 
     raise EngineError(f"`{error.name}` is not installed", None, f"run `{install_command('fleet')}`") from None
 
