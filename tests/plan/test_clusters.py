@@ -130,4 +130,4 @@ def test_a_release_that_does_not_exist_is_refused_with_those_of_the_product(comm
 def test_no_rolling_upgrade_is_offered_that_does_not_fit_the_time_left(command):
     """Four nodes take four working days."""
     result = command("plan", CLUSTERS / "hyper-v-2016-s2d.yaml", "--as-of", "2027-01-10", "--known", "2026-12-26")
-    assert "Build a new cluster" in result.stdout and "Or put the migration off" not in result.stdout
+    assert "Build a new cluster" in result.stdout and "postpone the migration" not in result.stdout

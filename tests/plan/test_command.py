@@ -158,7 +158,7 @@ def test_an_unknown_operating_system_is_asked_for_first(capsys, tmp_path):
 
     assert code == 11
     assert "Answer them and plan again" in out and "Which operating system do the nodes run?" in out
-    assert "1. " not in out and "Then:" not in out
+    assert "1. " not in out and "Result:" not in out
 
     told = "nodes: [{name: a, os: {release: rhel-9}}, {name: b, os: {release: rhel-9}}]\n"
     (tmp_path / "thin.yaml").write_text(THIN.partition("nodes:")[0] + told)
@@ -193,7 +193,7 @@ def test_what_the_user_allows_is_the_reason_where_it_leaves_no_other_value(capsy
     code, out, _ = asked(capsys, story, *wish)
 
     assert code == 10 and "You specified `--allow` for `workload.release`." in " ".join(out.split())
-    assert " comes on " not in out
+    assert "is not released until" not in " ".join(out.split())
 
 
 @pytest.mark.parametrize(("day", "pack"), [("2009-04-28", 1), ("2009-04-29", 2)])

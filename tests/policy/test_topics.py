@@ -270,7 +270,7 @@ def test_lint_and_mutate_see_topic_rules(run, changed):
         ("vocabulary.yaml", "topics:\n", "topics:\n  contoso-tape: {name: tape}\n", "no rule reads the topic `contoso-tape`"),
     ):
         assert said in run("policy", "lint", changed(file, old, new), "--format", "json", pack=None)
-    assert "not noticed" not in run("policy", "mutate", POWERHA, pack=None)
+    assert "not detected" not in run("policy", "mutate", POWERHA, pack=None)
     assert f"not detected: requires: uses.{GROUPS} at_most 65" in run("policy", "mutate", changed(rules, ": 65}", ": 99}"), pack=None)
 
 
