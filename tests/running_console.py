@@ -29,7 +29,7 @@ EXAMPLES = Path(__file__).parents[1] / "examples"
 FENCING_OFF = (EXAMPLES / "file-server" / "today.yaml").read_bytes()
 MENDED = (EXAMPLES / "file-server" / "mended.yaml").read_bytes()
 INVENTORY = (EXAMPLES / "fleet" / "inventory.csv").read_bytes()
-MAIL = [(str(one.relative_to(EXAMPLES)), one.read_bytes()) for one in sorted((EXAMPLES / "contoso-mail").rglob("*")) if one.is_file()]
+MAIL = [(str(path.relative_to(EXAMPLES)), path.read_bytes()) for path in sorted((EXAMPLES / "contoso-mail").rglob("*")) if path.is_file()]
 DAY = "2026-12-18"
 """Answers change with the calendar, so the consoles of tests live on one day."""
 _BEGUN = time.monotonic()
@@ -56,7 +56,7 @@ def serve(folder: Path, *arguments: str, before: str = "", day: str = DAY, datab
 def as_far_as(now: object, then: object) -> object:
     """Return a reply without the fields that were added since an earlier one: the API may add fields, and nothing else."""
     if isinstance(now, dict) and isinstance(then, dict):
-        return {name: as_far_as(one, then[name]) for name, one in now.items() if name in then}
+        return {name: as_far_as(value, then[name]) for name, value in now.items() if name in then}
     if isinstance(now, list) and isinstance(then, list) and len(now) == len(then):
         return list(map(as_far_as, now, then))
     return now
@@ -116,7 +116,7 @@ class Console:
         return f"{self.origin}/sign-in?key={secret}"
 
     def keep(self, name: str, files=(("today.yaml", FENCING_OFF),)) -> str:
-        return self.api.post("/deployments", data={"name": name}, files=[("files", one) for one in files]).raise_for_status().json()["id"]
+        return self.api.post("/deployments", data={"name": name}, files=[("files", file) for file in files]).raise_for_status().json()["id"]
 
     def open_case(self, name: str, **more: str) -> str:
         """Open a case about Exchange 2007 on Veritas, in the days of KB 810986."""

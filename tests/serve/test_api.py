@@ -44,7 +44,7 @@ def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(c
     node, auditor = {"authorization": f"Bearer {re.search(r'sup_[-0-9A-Za-z_]+', reporting)[0]}"}, console.bearer("audit")
     console.anybody.post("/api/v1/reports", content=bundle("n1", ("n1", "n2")), headers=node)
 
-    before = [one.read_bytes() for one in sorted(console.folder.glob("*.sqlite"))]
+    before = [path.read_bytes() for path in sorted(console.folder.glob("*.sqlite"))]
     asked = api.post("/judgements", json={"words": "RHEL 9 Pacemaker, fencing off", "full": True}).json()
     console.anybody.get("/healthz").raise_for_status()
     api.get("/audit-log", headers=auditor)
@@ -53,12 +53,12 @@ def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(c
             console.ready(path.partition("{tenant}")[2].format(clause=asked["answer"]["findings"][0]["clause"], **ids)).raise_for_status()
     for page in ("/", "/systems", "/changes", "/deployments", "/calendar", case, f"{case}/hand-over", f"{case}/letter", "/access"):
         console.pages.get(page).raise_for_status()
-    assert [one.read_bytes() for one in sorted(console.folder.glob("*.sqlite"))] == before
+    assert [path.read_bytes() for path in sorted(console.folder.glob("*.sqlite"))] == before
 
     for path in ("/deployments/tour", "/fleets/tour"):
         assert (api.delete(path).status_code, api.get(path).status_code) == (204, 404)
-    assert console.answered == {one["operationId"] for each in document["paths"].values() for one in each.values()}
-    assert [one["what"] for one in api.get(case).json()["handed_out"]] == [
+    assert console.answered == {operation["operationId"] for path in document["paths"].values() for operation in path.values()}
+    assert [entry["what"] for entry in api.get(case).json()["handed_out"]] == [
         "packet for the cluster vendor (Veritas)",
         "export of the whole case",
     ]
@@ -96,9 +96,9 @@ def test_all_mistakes_are_named_with_their_places(console):
     file = console.api.post("/deployments", files={"files": ("a.yaml", FENCING_OFF.replace(b"stonith", b"stonth"))}).json()
     unread = console.api.post("/deployments", files={"files": ("a.txt", b"hello")}).json()
 
-    assert {one["pointer"] for one in wrong["errors"]} == {"/word", "/as_of", "/full"}
-    assert {one["pointer"] for one in facts["errors"]} == {"/facts/cluster/stonith", "/facts/cluster/colour"}
-    assert [(one["file"], one["line"]) for one in file["errors"]] == [("a.yaml", 2)]
+    assert {error["pointer"] for error in wrong["errors"]} == {"/word", "/as_of", "/full"}
+    assert {error["pointer"] for error in facts["errors"]} == {"/facts/cluster/stonith", "/facts/cluster/colour"}
+    assert [(error["file"], error["line"]) for error in file["errors"]] == [("a.yaml", 2)]
     assert (unread["status"], unread["errors"][1]["file"]) == (422, "a.txt")
 
 
@@ -107,10 +107,10 @@ def test_pages_lose_and_repeat_nothing_while_the_list_changes(console):
     made = [console.api.post("/deployments", json={"words": SQL, "name": f"0 page {number}"}).json()["id"] for number in range(5)]
     reply = console.api.get("/deployments", params={"limit": 2})
     console.api.delete(f"/deployments/{made[1]}")
-    found = [one["id"] for one in reply.json()["items"]]
+    found = [item["id"] for item in reply.json()["items"]]
     while reply.json()["next"]:
         reply = console.api.get(console.origin + reply.links["next"]["url"])
-        found += [one["id"] for one in reply.json()["items"]]
+        found += [item["id"] for item in reply.json()["items"]]
 
     assert found[:5] == made and len(set(found)) == len(found)
 
@@ -127,7 +127,7 @@ def test_a_write_that_is_repeated_is_done_once(console):
         assert all(send("/cases", deployment="once", issue="x", **wrong).is_error for wrong in ({"issuer": "SUSE"}, {"document": "no"}))
         opened = list(threads.map(lambda _: send("/cases", deployment="once", issue="x"), range(4)))
 
-    assert {(one.status_code, one.json()["id"]) for one in kept + opened} == {(201, "once"), (201, "once-1")}
+    assert {(response.status_code, response.json()["id"]) for response in kept + opened} == {(201, "once"), (201, "once-1")}
     assert send("/deployments", words=SQL, name="twice").status_code == 422
     assert console.api.post("/deployments", json={"words": SQL, "name": "once"}).status_code == 409
 
@@ -139,7 +139,7 @@ def test_evidence_adds_to_what_is_known(console):
     console.api.post("/deployments/grows/readings", json={"facts": {"cluster": {"stonith": True}, "nodes": nodes}})
     now = console.api.post("/deployments/grows/readings", json={"answers": {"nodes.hypervisor": "VMware"}}).json()["facts"]
 
-    assert [(one["name"], one["os"]["release"], one["hypervisor"]) for one in now["nodes"]] == [
+    assert [(node["name"], node["os"]["release"], node["hypervisor"]) for node in now["nodes"]] == [
         ("a", "rhel-9", "kvm"),
         ("b", "rhel-9", "vmware"),
     ]
@@ -157,7 +157,7 @@ def test_a_waiver_counts_after_it_was_kept(console):
     console.pages.post("/deployments/waived/waivers", data={"pasted": f"waivers:\n  - {json.dumps(waiver)}\n"}).raise_for_status()
 
     answers = [console.api.get("/deployments/waived", params={"as_of": day}).json()["answer"] for day in (DAY, "2027-07-01")]
-    assert [clause in [one["clause"] for one in answer["findings"]] for answer in answers] == [False, True]
+    assert [clause in [finding["clause"] for finding in answer["findings"]] for answer in answers] == [False, True]
     assert "counts until 30 June 2027" in console.pages.get("/deployments/waived/waivers").text
 
 
@@ -189,7 +189,8 @@ def test_an_entry_rests_on_the_case_as_it_was_seen(console):
     )
     with ThreadPoolExecutor(2) as threads:
         replies = {
-            one.status_code: one for one in threads.map(lambda _: console.api.post(f"/cases/{case}/events", json=act, headers=seen), "ab")
+            response.status_code: response
+            for response in threads.map(lambda _: console.api.post(f"/cases/{case}/events", json=act, headers=seen), "ab")
         }
 
     assert set(replies) == {201, 412} and replies[201].json()["objections"][0]["act"] == "request-removal"
@@ -233,7 +234,7 @@ def test_every_kind_of_entry_is_recorded_as_the_command_reads_it(console, comman
 
     assert set(entries) == set(ENTRIES)
     assert command("case", "verify", case, "--store", console.store).returncode == 0
-    assert not any(b"Quetzal" in one.read_bytes() for one in console.folder.glob("*.sqlite"))
+    assert not any(b"Quetzal" in path.read_bytes() for path in console.folder.glob("*.sqlite"))
 
 
 def test_a_case_of_the_command_is_found_whatever_its_name(console, command, tmp_path):
@@ -253,4 +254,4 @@ def test_an_export_is_read_as_it_was_saved(console):
 
     rows = console.ready(f"/fleets/{fleet}/answers.csv").text.splitlines()
 
-    assert (len(rows), sum("not-supported" in one for one in rows)) == (6, 2)
+    assert (len(rows), sum("not-supported" in row for row in rows)) == (6, 2)

@@ -27,9 +27,9 @@ OWN_EXPORT = {
 NO_PAGES = ("/api/", "/static/", "/healthz", "/metrics", "/files/", "/ticket", ".csv", "/waiver-request", "/sign-in")
 PAGES = [
     *(
-        one.path.format(deployment="shown", case="mail-1", fleet="shown", pack="suse-sap-ha", system=ROW)
-        for one in ROUTES
-        if one.method == "GET" and not any(part in one.path for part in NO_PAGES)
+        route.path.format(deployment="shown", case="mail-1", fleet="shown", pack="suse-sap-ha", system=ROW)
+        for route in ROUTES
+        if route.method == "GET" and not any(part in route.path for part in NO_PAGES)
     ),
     f"/?words={SQL}",
     f"/policies?words={WHICH}",
@@ -105,7 +105,7 @@ def faults(page):
         page.set_viewport_size({"width": width, "height": 900})
         page.emulate_media(color_scheme=scheme)
         run = "options => axe.run(options).then(all => all.violations.map(one => [one.id, one.nodes[0].html]))"
-        found += [(width, scheme, *one) for one in page.evaluate(run, {"resultTypes": ["violations"], "preload": False})]
+        found += [(width, scheme, *violation) for violation in page.evaluate(run, {"resultTypes": ["violations"], "preload": False})]
     return found
 
 

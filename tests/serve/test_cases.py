@@ -36,7 +36,7 @@ ANSWERS = {
 
 def offered(page, name="entry") -> dict[str, str]:
     """Return what a form of a page sends as it stands."""
-    (form,) = (one for one in re.findall(r"(?s)<form.*?</form>", page.text) if f'name="form" value="{name}"' in one)
+    (form,) = (markup for markup in re.findall(r"(?s)<form.*?</form>", page.text) if f'name="form" value="{name}"' in markup)
     chosen = re.findall(r'<select id="[^"]*" name="(\w+)"(?:(?!</select>).)*?value="([^"]*)" selected', form, re.DOTALL)
     return {key: unescape(value) for key, value in (*re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', form), *chosen)}
 

@@ -75,7 +75,10 @@ def test_uploads_are_named_and_recognised_by_what_they_hold():
         named = {"cluster": {"name": name}} if name else {}
         return deployment_from({**named, "nodes": {"partial": partial, "items": [{"name": node, "os": "RHEL 9"} for node in nodes]}})
 
-    assert [name_for(one) for one in (cluster("c", "a"), cluster("", "A.example.org"), cluster("", *"dcba"), cluster("", "node 1"))] == [
+    assert [
+        name_for(deployment)
+        for deployment in (cluster("c", "a"), cluster("", "A.example.org"), cluster("", *"dcba"), cluster("", "node 1"))
+    ] == [
         "c",
         "RHEL 9 on a",
         "RHEL 9 on a, b and 2 more",
@@ -172,8 +175,14 @@ def test_the_examples_of_the_api_fit_their_schemas_and_are_accepted(console):
     document = description()
     console.api.post("/deployments", json={"name": "example-2", "pasted": "cluster: {fencing_devices: 2}"})
     mapping = console.api.post("/fleets", files={"export": ("example.csv", b"cluster,os\nc1,RHEL 9\n")}).json()["mapping"]
-    operations = {one["operationId"]: (method, path, one) for path, each in document["paths"].items() for method, one in each.items()}
-    bodies = {name: one.get("requestBody", {}).get("content", {}).get("application/json") for name, (_, _, one) in operations.items()}
+    operations = {
+        operation["operationId"]: (method, path, operation)
+        for path, methods in document["paths"].items()
+        for method, operation in methods.items()
+    }
+    bodies = {
+        name: operation.get("requestBody", {}).get("content", {}).get("application/json") for name, (_, _, operation) in operations.items()
+    }
 
     def fits(schema, value):
         return validator_of({**schema, "components": document["components"]}).is_valid(value)

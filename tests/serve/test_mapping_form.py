@@ -39,7 +39,7 @@ def test_machines_on_a_sheet_are_joined_with_a_list_of_clusters(console):
         {"The column of list.csv that names the machine": "Server", "The column of list.csv that names the cluster": "Cluster"},
     )
 
-    assert sorted(one.split(",")[0].strip('"') for one in rows) == ["files", "old", "sql-a", "sql-b", "wiki"]
+    assert sorted(row.split(",")[0].strip('"') for row in rows) == ["files", "old", "sql-a", "sql-b", "wiki"]
 
 
 def test_a_newer_export_brings_its_names_and_the_rest_of_the_mapping_stays(console):
@@ -49,7 +49,7 @@ def test_a_newer_export_brings_its_names_and_the_rest_of_the_mapping_stays(conso
 
     rows = fill(console, "ours", {"“Ledger” is": "SQL Server 2016 SP3", "Support bought for applications": "none"})
 
-    assert len(rows) == 5 and re.search("not-supported.*SQL Server 2016", next(one for one in rows if "sql-a" in one))
+    assert len(rows) == 5 and re.search("not-supported.*SQL Server 2016", next(row for row in rows if "sql-a" in row))
 
 
 def test_a_row_a_cluster_speaks_of_all_its_nodes(console):
@@ -69,6 +69,6 @@ def test_the_page_previews_the_clusters_and_lists_all_fields_once(console):
     rows = fill(console, "pairs", {**entered, "Cluster software": "Pacemaker"})
     page = console.pages.get("/fleets/pairs/mapping").text
 
-    assert sorted(one.split(",")[0].strip('"') for one in rows) == ["P", "c"] and "not-supported" in rows[0]
+    assert sorted(row.split(",")[0].strip('"') for row in rows) == ["P", "c"] and "not-supported" in rows[0]
     assert "1 cluster of 2 rows; 1 row without one" in page and "a, b" in page
     assert page.count('value="cluster.scsi_bus_sharing"') == 1

@@ -22,7 +22,7 @@ def add(console, path, **told):
 
 def systems(found):
     nodes = found["facts"]["nodes"]
-    return {one["name"]: one.get("os", {}).get("release") for one in (nodes if isinstance(nodes, list) else nodes["items"])}
+    return {node["name"]: node.get("os", {}).get("release") for node in (nodes if isinstance(nodes, list) else nodes["items"])}
 
 
 def test_one_machine_takes_the_place_of_one_node_of_a_question(console):
@@ -57,7 +57,7 @@ def test_a_system_that_no_policy_names_ends_the_old_release(console, files):
     """What a node ran before is no longer known once its evidence shows something else."""
     path = f"/deployments/{console.keep(files[0][0], [('a.yaml', MENDED)])}"
 
-    found = console.api.post(f"{path}/readings", files=[("files", one) for one in files]).json()
+    found = console.api.post(f"{path}/readings", files=[("files", file) for file in files]).json()
 
     assert systems(found)["fs1"] is None and found["answer"]["status"] != "supported"
 
@@ -101,4 +101,4 @@ def test_what_goes_by_facts_alone_does_not_pass_over_words(console, words):
     replies.append(console.api.post("/cases", json={"deployment": kept["id"], "issue": "x"}))
 
     assert asked["answer"]["status"] == kept["answer"]["status"] != "supported"
-    assert [one.status_code for one in replies] == [409] * 3
+    assert [reply.status_code for reply in replies] == [409] * 3

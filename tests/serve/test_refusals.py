@@ -25,7 +25,7 @@ def path_of(route, **parts):
 
 def test_nothing_is_shown_without_a_key(console):
     """Every route but five needs a key; the cookie does not open the API, nor a token the pages."""
-    free = {one.path for one in ROUTES if console.anybody.request(one.method, path_of(one)).status_code != 401}
+    free = {route.path for route in ROUTES if console.anybody.request(route.method, path_of(route)).status_code != 401}
 
     assert free | {"/sign-in"} == {"/sign-in", "/sign-in/callback", "/healthz", "/static/{name}", "/api/v1/openapi.json"}
     assert console.pages.get("/api/v1/local/cases").status_code == console.api.get(f"{console.origin}/cases").status_code == 401
@@ -39,11 +39,13 @@ def test_a_token_can_do_what_it_may_until_it_is_revoked(console):
         return console.anybody.request(method, path, headers={"authorization": f"Bearer {tokens[may]}"}).status_code
 
     writes = [
-        one for one in ROUTES if one.path.startswith("/api") and one.method != "GET" and not one.path.endswith(("judgements", "packets"))
+        route
+        for route in ROUTES
+        if route.path.startswith("/api") and route.method != "GET" and not route.path.endswith(("judgements", "packets"))
     ]
-    assert {status(may, one.method, path_of(one)) for may in tokens for one in writes} == {403}
+    assert {status(may, write.method, path_of(write)) for may in tokens for write in writes} == {403}
     assert [status(may, "GET", "/api/v1/local/cases") for may in tokens] == [200, 403, 403]
-    assert [console.anybody.get(f"/api/v1/local/calendar.ics?token={one}").status_code for one in tokens.values()] == [401, 401, 200]
+    assert [console.anybody.get(f"/api/v1/local/calendar.ics?token={token}").status_code for token in tokens.values()] == [401, 401, 200]
     assert {console.pages.post("/access", data={"name": "x", "days": days}).status_code for days in (0, 367)} == {422}
     assert not any(tokens["read"].encode() in path.read_bytes() for path in console.folder.glob("*.sqlite"))
 
@@ -100,9 +102,11 @@ def test_it_listens_on_this_machine_only(console, process, tmp_path):
     """Its one socket is on 127.0.0.1, another address is refused before anything is made, and the data is its owner's alone."""
     refused = process("serve", "--host", "0.0.0.0", "--data", tmp_path / "new")
 
-    assert [one.laddr.ip for one in psutil.Process(console.process.pid).net_connections() if one.status == "LISTEN"] == ["127.0.0.1"]
+    assert [
+        connection.laddr.ip for connection in psutil.Process(console.process.pid).net_connections() if connection.status == "LISTEN"
+    ] == ["127.0.0.1"]
     assert refused.returncode == 2 and "this machine only" in refused.stderr and not (tmp_path / "new").exists()
-    assert {one.stat().st_mode & 0o077 for one in (console.folder, *console.folder.iterdir())} == {0}
+    assert {path.stat().st_mode & 0o077 for path in (console.folder, *console.folder.iterdir())} == {0}
 
 
 def test_what_is_too_large_or_cut_off_is_refused_and_leaves_nothing(console):
@@ -118,7 +122,10 @@ def test_what_is_too_large_or_cut_off_is_refused_and_leaves_nothing(console):
     assert api.post("/fleets", files={"export": ("a.csv", bytes(64_000_001))}).status_code == 413
     assert api.post("/deployments", content=whole.read()[:-60], headers=form).status_code == 400
     assert api.post("/deployments", files={"files": ("a.zip", bomb.getvalue())}).status_code == 422
-    for many in ({"facts": {"nodes": [{"name": f"n{one}"} for one in range(101)]}}, {"words": "RHEL cluster", "answers": {"nodes": 101}}):
+    for many in (
+        {"facts": {"nodes": [{"name": f"n{number}"} for number in range(101)]}},
+        {"words": "RHEL cluster", "answers": {"nodes": 101}},
+    ):
         assert api.post("/deployments", json=many).status_code == api.post("/judgements", json=many).status_code == 413
     assert api.get("/deployments").json() == before and list((console.folder / "console-scratch").iterdir()) == []
 
@@ -144,7 +151,7 @@ def test_secrets_of_evidence_are_not_kept(console):
     shown += b"property cib-bootstrap-options: \\\n\tstonith-enabled=true\n"
     console.keep("secret", [("crm.txt", shown)])
 
-    assert not any(b"Sesame123" in one.read_bytes() for one in console.folder.rglob("*") if one.is_file())
+    assert not any(b"Sesame123" in path.read_bytes() for path in console.folder.rglob("*") if path.is_file())
 
 
 def test_text_stays_text_and_what_was_typed_stays_in_a_refused_form(console):
@@ -156,7 +163,7 @@ def test_text_stays_text_and_what_was_typed_stays_in_a_refused_form(console):
     replies += [console.pages.get(f"/cases/{case}{tab}") for tab in ("", "/conduct", "/hand-over")]
     stale = console.pages.post(f"/cases/{case}", data={"form": "entry", "kind": "note", "text": f"my {odd}", "receipt": "0:0"})
 
-    assert [str(one.url) for one in (*replies, stale) if "<i>" in one.text or odd not in html.unescape(one.text)] == []
+    assert [str(page.url) for page in (*replies, stale) if "<i>" in page.text or odd not in html.unescape(page.text)] == []
     assert stale.status_code == 412 and f"my {odd}" in html.unescape(stale.text)
 
 
@@ -189,7 +196,7 @@ def test_no_value_makes_a_defect(console):
         for _ in range(0 if slow or not route.takes else 40 if route.kinds else 6):
             kind = draw.choice(list(route.kinds) or [""])
             takes = (*route.takes, *route.kinds.get(kind, ()))
-            sent = {one.name: next(iter(one.choices), "RHEL 9") for one in takes if one.required or one.name == "words"}
+            sent = {field.name: next(iter(field.choices), "RHEL 9") for field in takes if field.required or field.name == "words"}
             sent |= {**({"kind": kind} if kind else {}), draw.choice(takes).name: draw.choice(odd)}
             client, path = console.api if route.path.startswith("/api") else console.pages, path_of(route, deployment="odd", case=case)
             reply = client.request(
@@ -220,10 +227,10 @@ def test_long_plans_stop_no_question(tmp_path):
     endless += "c.Console.report = lambda self, about, task: report(self, about, functools.partial(time.sleep, 500))"
     with Console(tmp_path / "data", before=endless) as busy:
         kept, room = busy.keep("slow"), AT_ONCE + WAITING
-        plans = [busy.api.get(f"/deployments/{kept}/plan?until={2030 + one}-01-01").status_code for one in range(room + 1)]
+        plans = [busy.api.get(f"/deployments/{kept}/plan?until={2030 + number}-01-01").status_code for number in range(room + 1)]
 
         assert plans == [202] * room + [503]
         assert busy.pages.get(f"/deployments/{kept}/plan?until=2030-01-01").headers["refresh"] == "1"
         assert busy.api.post("/judgements", json={"words": "RHEL 9"}).is_success and busy.keep("another")
         workers = psutil.Process(busy.process.pid).children()
-    assert busy.process.returncode == 0 and len(workers) == AT_ONCE and not any(one.is_running() for one in workers)
+    assert busy.process.returncode == 0 and len(workers) == AT_ONCE and not any(worker.is_running() for worker in workers)

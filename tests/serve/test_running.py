@@ -35,9 +35,9 @@ def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_pa
         environment = {"XDG_DATA_HOME": str(tmp_path), "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
         done = subprocess.run(["bash", "-ec", script], cwd=ROOT, env=environment, capture_output=True, text=True)
         assert done.returncode == 0, done.stdout[-500:] + done.stderr
-        for one in commands():
-            if one.page == PAGE.name and one.is_example and one.words[1:2] in [("backup",), ("restore",), ("check",)]:
-                assert "1 deployment, 1 fleet and 1 case, all intact" in command(*one.words, cwd=tmp_path, **environment).stdout
+        for typed in commands():
+            if typed.page == PAGE.name and typed.is_example and typed.words[1:2] in [("backup",), ("restore",), ("check",)]:
+                assert "1 deployment, 1 fleet and 1 case, all intact" in command(*typed.words, cwd=tmp_path, **environment).stdout
         before = [console.api.get(path).raise_for_status().json() for path in paths]
         assert console.anybody.get(command("serve", "link", **environment).stdout.strip()).status_code == 303
 
@@ -101,11 +101,11 @@ def test_systemd_accepts_the_unit(command, tmp_path):
 def test_the_container_file_parses_and_agrees_with_the_docs():
     """It copies what is there, runs the console with its switch as a user that is not root, and its port is published on 127.0.0.1."""
     lines = DockerfileParser(fileobj=io.BytesIO((ROOT / "Containerfile").read_bytes())).structure
-    last = {one["instruction"]: one["value"] for one in lines}
+    last = {line["instruction"]: line["value"] for line in lines}
     options = start_options(json.loads(last["CMD"])[1:])
 
     assert set(last) == {"COMMENT", "FROM", "WORKDIR", "COPY", "RUN", "USER", "ENV", "VOLUME", "EXPOSE", "HEALTHCHECK", "CMD"}
-    assert all((ROOT / name).exists() for one in lines if one["instruction"] == "COPY" for name in one["value"].split()[:-1])
+    assert all((ROOT / name).exists() for line in lines if line["instruction"] == "COPY" for name in line["value"].split()[:-1])
     assert options.in_container and str(options.port) == last["EXPOSE"] and int(last["USER"]) > 0
     assert f"-p 127.0.0.1:{options.port}:{options.port} -v supportable:{last['VOLUME']} " in PAGE.read_text()
 
@@ -114,6 +114,6 @@ def test_the_site_is_the_same_bytes_in_two_processes(process, tmp_path):
     """With two hash seeds the static site is the same."""
     for seed in "12":
         assert process("serve", "site", tmp_path / seed, PYTHONHASHSEED=seed).stderr == ""
-    one, other = ({path.name: path.read_bytes() for path in (tmp_path / seed).iterdir()} for seed in "12")
+    first, other = ({path.name: path.read_bytes() for path in (tmp_path / seed).iterdir()} for seed in "12")
 
-    assert "index.html" in one and one == other
+    assert "index.html" in first and first == other

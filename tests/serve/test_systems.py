@@ -28,7 +28,7 @@ def systems(console):
     console.ready("/systems.csv")
     console.api.patch("/fleets/all", files={"export": ("all.csv", NEWER)}).raise_for_status()
     console.ready("/systems.csv")
-    return {one["name"]: one for one in console.api.get("/systems").json()["items"]}
+    return {system["name"]: system for system in console.api.get("/systems").json()["items"]}
 
 
 def page_of(console, path):
@@ -39,18 +39,20 @@ def page_of(console, path):
 
 def test_the_stored_answer_is_that_of_the_engine(console, systems):
     """Each row has status and headline of a fresh answer for its facts, and of the deployment that is made of it."""
-    for one in systems.values():
-        fresh = console.api.get(f"/systems/{one['id']}").json()["answer"]
+    for system in systems.values():
+        fresh = console.api.get(f"/systems/{system['id']}").json()["answer"]
         # One answer serves many rows of a fleet, so it names no node.
-        headline = re.sub(r" on \w+1 and \w+2", "", fresh["headline"]) if one["fleet"] else fresh["headline"]
-        assert (one["status"], one["headline"], one["as_of"]) == (fresh["status"], headline, DAY)
-        assert html.escape(one["name"]) in page_of(console, one["page"])
+        headline = re.sub(r" on \w+1 and \w+2", "", fresh["headline"]) if system["fleet"] else fresh["headline"]
+        assert (system["status"], system["headline"], system["as_of"]) == (fresh["status"], headline, DAY)
+        assert html.escape(system["name"]) in page_of(console, system["page"])
 
     def counted():
         replies = [
             console.api.get(path, params=asked).json() for path in ("/system-counts", "/changes") for asked in ({}, {"fleet": "all"})
         ]
-        return [(one["count"], one["endings"], one["owners"]) for one in replies[:2]], [len(one["items"]) for one in replies[2:]]
+        return [(reply["count"], reply["endings"], reply["owners"]) for reply in replies[:2]], [
+            len(reply["items"]) for reply in replies[2:]
+        ]
 
     row, before = systems["sql-a"], counted()
     case_form = console.pages.post(row["page"], data={"then": "case"})
@@ -62,7 +64,7 @@ def test_the_stored_answer_is_that_of_the_engine(console, systems):
     console.api.delete("/deployments/sql-a").raise_for_status()
 
     assert (case_form.url.path, again, kept["headline"]) == ("/deployments/sql-a/new-case", "sql-a", row["headline"])
-    assert [[one["id"] for one in items] for items in by_status] == [["sql-a"], []]
+    assert [[item["id"] for item in items] for items in by_status] == [["sql-a"], []]
     assert console.api.get("/system-counts").json()["count"] == len(systems) == 8 and counted() == before
 
 
@@ -81,13 +83,18 @@ def test_a_newer_export_shows_what_got_better_and_worse(console, systems):
     reply = console.api.get("/changes", params={"limit": 3}).json()
     found = reply["items"] + console.api.get(console.origin + reply["next"]).json()["items"]
 
-    assert [(one["name"], one["kind"]) for one in found] == [("sql-a", "worse"), ("new", "new"), ("gone", "gone"), ("share", "better")]
-    assert "SQL Server 2012 ended" in found[0]["why"] and {one["cause"] for one in found} == {"facts"}
+    assert [(change["name"], change["kind"]) for change in found] == [
+        ("sql-a", "worse"),
+        ("new", "new"),
+        ("gone", "gone"),
+        ("share", "better"),
+    ]
+    assert "SQL Server 2012 ended" in found[0]["why"] and {change["cause"] for change in found} == {"facts"}
 
 
 def test_the_files_of_one_owner_hold_nobody_else_and_only_text(console, systems):
     """CSV, page and calendar have the owner's systems alone; no cell is a formula, and no name is markup."""
-    own = {name for name, one in systems.items() if one["owner"] == "Contoso"}
+    own = {name for name, system in systems.items() if system["owner"] == "Contoso"}
     table, page = (console.pages.get("/systems", params={"owner": "Contoso", "save": form}) for form in ("csv", "html"))
     rows = {row["name"]: row for row in csv.DictReader(io.StringIO(table.content.decode("utf-8-sig")))}
     calendar = console.api.get("/calendar.ics", params={"owner": "Contoso"}).text
@@ -99,12 +106,14 @@ def test_the_files_of_one_owner_hold_nobody_else_and_only_text(console, systems)
     assert not any(f"{name}<" in page.text or f"{name}:" in calendar for name in set(systems) - own) and "Fabrikam" not in page.text
     assert "<script" not in page.text + page_of(console, "/systems").partition("<main")[2] and "<a " not in page.text
     assert [alarm["trigger"].dt for alarm in event.subcomponents] == [timedelta(days=-days) for days in (180, 90, 30)]
-    assert page_of(console, event["url"]).count('<th scope="row">') == 3 and event["summary"].endswith("2016 reaches end of support: 3 systems")
+    assert page_of(console, event["url"]).count('<th scope="row">') == 3 and event["summary"].endswith(
+        "2016 reaches end of support: 3 systems"
+    )
 
 
 def test_a_wrong_filter_is_refused_with_a_hint(console, systems):
     """No value of a filter or cursor is a defect."""
     wrong = [{"ends": "January"}, {"ends": "2027-13"}, {"status": "fine"}, {"after": "x"}, {"after": "WzEsMiwzXQ=="}, {"colour": "red"}]
 
-    assert {console.api.get("/systems", params=one).status_code for one in wrong} == {422}
+    assert {console.api.get("/systems", params=query).status_code for query in wrong} == {422}
     assert "No system fits" in page_of(console, "/systems?ends=2027-02-31&name=%25&fleet=none")

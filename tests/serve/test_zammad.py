@@ -24,13 +24,13 @@ class Zammad(BaseHTTPRequestHandler):
         address = urlsplit(self.path)
         query = dict(parse_qsl(address.query))
         if address.path == "/api/v1/tickets/search":
-            found = [one for one in TICKETS if query["query"] in str(one)][int(query["page"]) - 1 :][:1]
-            assets = {"Ticket": {one["id"]: one for one in found}} if found else {}
-            old = {"tickets": [one["id"] for one in found], "tickets_count": len(found), "assets": assets}
+            found = [ticket for ticket in TICKETS if query["query"] in str(ticket)][int(query["page"]) - 1 :][:1]
+            assets = {"Ticket": {match["id"]: match for match in found}} if found else {}
+            old = {"tickets": [match["id"] for match in found], "tickets_count": len(found), "assets": assets}
             self.answer(200, old if self.server.is_old else found)
         else:
             ticket = int(address.path.removeprefix("/api/v1/ticket_articles/by_ticket/"))
-            self.answer(200, [one for one in self.server.articles if one["ticket_id"] == ticket])
+            self.answer(200, [article for article in self.server.articles if article["ticket_id"] == ticket])
 
     def do_POST(self):
         assert (self.path, self.headers["Content-Type"]) == ("/api/v1/ticket_articles", "application/json")
@@ -79,6 +79,8 @@ def test_the_ticket_shows_what_may_be_asked_now(console, zammad):
     run()
 
     notes = zammad.articles[1:]
-    assert ["Microsoft may request removal" in one["body"] for one in notes] == [False, True]
-    assert {(one["ticket_id"], one["type"], one["internal"], one["content_type"]) for one in notes} == {(5, "note", True, "text/plain")}
+    assert ["Microsoft may request removal" in note["body"] for note in notes] == [False, True]
+    assert {(note["ticket_id"], note["type"], note["internal"], note["content_type"]) for note in notes} == {
+        (5, "note", True, "text/plain")
+    }
     assert "401" in run("wrong")

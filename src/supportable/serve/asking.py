@@ -38,7 +38,7 @@ AS_OF = Input("as_of", "Check as of", "day", help="Leave it empty for today.")
 def answers_of(call: Call) -> Answers:
     """Return the answers that were sent."""
     answers: Answers = call.given.get("answers", {})
-    plain = all(isinstance(one, str | int | None) and len(f"{name}{one}") <= LINE_MAX for name, one in answers.items())
+    plain = all(isinstance(answer, str | int | None) and len(f"{name}{answer}") <= LINE_MAX for name, answer in answers.items())
     if not plain or len(answers) > ANSWERS_MAX:
         raise UsageError(
             "these are no answers", None, f"give up to {ANSWERS_MAX} fields, each a short text, a whole number, true, false or null"

@@ -108,14 +108,14 @@ def receipt_of(case: CaseFile) -> str:
 
 def objections(case: CaseFile) -> list[Objected]:
     """Return what the policy holds against the last entry."""
-    return [one for one in case.conduct(clock.today()) if one.number == case.log[-1].number]
+    return [objected for objected in case.conduct(clock.today()) if objected.number == case.log[-1].number]
 
 
 def consequences(call: Call, case: CaseFile) -> list[str]:
     """Return what the last entry brought: what trials decide, or what new evidence changed for each side."""
     if case.log[-1].kind == "tried":
         tried = case.log[-1].body["environment"]["name"]
-        return [line for one, decision in casework.decisions(case) if one.name == tried for line in words.decided(one, decision)]
+        return [line for trial, decision in casework.decisions(case) if trial.name == tried for line in words.decided(trial, decision)]
     return replies.notice_of(call.database, call.who.tenant, case.id, receipt=receipt_of(case))
 
 
@@ -155,10 +155,10 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
     if receipts is not None and receipt_of(case) not in receipts:
         raise changed_meanwhile("case")
     call.audit(audit.DELETION if kind == "forget" else audit.CHANGE, f"Case {case.id}: added an entry ({kind})")
-    for one in call["attached"]:
-        if one.path.stat().st_size > evidence.FILE_MOST:
-            raise Refusal(413, f"`{one.name}` is larger than {evidence.FILE_MOST // MB} MB", "cut out the part that shows it")
-    files, contents = evidence.kept_files([one.path for one in call["attached"]])
+    for upload in call["attached"]:
+        if upload.path.stat().st_size > evidence.FILE_MOST:
+            raise Refusal(413, f"`{upload.name}` is larger than {evidence.FILE_MOST // MB} MB", "cut out the part that shows it")
+    files, contents = evidence.kept_files([upload.path for upload in call["attached"]])
     reading = _reading(call, case) if kind in ("evidence", "fact", "component", "trial") else None
     at, beside, by = clock.now(), Beside(call.who.person, files), entries.party_of(call.given)
     when = call["at"] or at

@@ -114,7 +114,7 @@ def advice_for(call: Call, known: Knowledge, *, as_of: str = "") -> Advice:
 def facts_alone(call: Call, known: Knowledge) -> Reading:
     """Return a reading for what goes by facts alone; refuse one whose status hangs on other words of its question."""
     reading = known.reading
-    left = [f"“{one.words}”" for one in reading.deployment.words if not one.fields]
+    left = [f"“{word.words}”" for word in reading.deployment.words if not word.fields]
     bare = Knowledge(reading._replace(deployment=reading.deployment._replace(words=())))
     if left and advice_for(call, bare).answer.status != advice_for(call, known).answer.status:
         hint = "under Settings, write it as a fact, or delete its line once it is fixed or does not matter"
@@ -260,10 +260,10 @@ def delete(call: Call, deployment: str = "") -> None:
 def standings(call: Call, deployments: Sequence[str]) -> list[Standing]:
     """Return how deployments stand today; one that was deleted meanwhile is left out."""
     found = []
-    for one in deployments:
-        if rows := history(call, one):
-            key = (call.who.tenant, one, *rows[0], clock.today())
-            found.append(call.console.standings.get(key, partial(_standing, call, one, rows)))
+    for deployment in deployments:
+        if rows := history(call, deployment):
+            key = (call.who.tenant, deployment, *rows[0], clock.today())
+            found.append(call.console.standings.get(key, partial(_standing, call, deployment, rows)))
     return found
 
 

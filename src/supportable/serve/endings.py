@@ -52,7 +52,7 @@ def _describe(call: Call, event: Any, end: Tally, chosen: Selection) -> None:
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
     link = own_origin(call.request, call.console.settings) + address("systems", **query)
     named = selection.systems(call.database, concerned(chosen, end), limit=NAMED)
-    lines = [printable(f"{one.name}: {STATUSES[one.summary.status]}") for one in named]
+    lines = [printable(f"{system.name}: {STATUSES[system.summary.status]}") for system in named]
     event.add("url", link)
     event.add("description", "\n".join([*lines, *([f"and {number(end.total - NAMED)} more"] if end.total > NAMED else []), link]))
     for days in REMINDERS_DAYS:

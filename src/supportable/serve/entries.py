@@ -114,8 +114,8 @@ ENTRIES = {
         (_text("By which rule"), Input("sure", "Remove them from all entries; this cannot be undone", "flag", required=True)),
     ),
 }
-KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in one.takes) for kind, one in ENTRIES.items()}
-KIND = _one_of("kind", "Kind of entry", {kind: one.title for kind, one in ENTRIES.items()})
+KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.takes) for kind, entry in ENTRIES.items()}
+KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRIES.items()})
 BESIDE = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),
     Input("by", "Who says so", choices=worded(PARTIES)),
@@ -134,7 +134,7 @@ def party_of(given: Mapping[str, Any]) -> str:
 def command_of(given: Mapping[str, Any], when: str) -> Command:
     """Return the command of an entry that needs nothing but its own values."""
     kind, by = given["kind"], party_of(given)
-    own = {one.name: given[one.name] for one in KINDS[kind]}
+    own = {field.name: given[field.name] for field in KINDS[kind]}
     match kind:
         case "act":
             return Perform(when=when, **own)

@@ -41,7 +41,7 @@ _NOT_UNDERSTOOD = "# From your question; it counts until you delete this line: "
 def sent_knowledge(call: Call) -> tuple[str, Knowledge] | None:
     """Return how a request tells of a deployment (uploaded, sent, asked) and what it tells; `None` where it tells nothing."""
     given = call.given
-    files: list[tuple[str, Path | bytes]] = [(one.name, one.path) for one in given.get("files", ())]
+    files: list[tuple[str, Path | bytes]] = [(upload.name, upload.path) for upload in given.get("files", ())]
     files += [("pasted text", given["pasted"].encode())] if given.get("pasted") else []
     if sum(map(bool, (files, given.get("facts"), given.get("words")))) > 1:
         raise Refusal(422, "files, facts and words do not go into one request", "send one of them, and add the others afterwards")
@@ -61,7 +61,9 @@ def within_facts() -> Iterator[None]:
     try:
         yield
     except SupportableError as error:
-        error.problems = tuple(one._replace(place=one.place and Place(f"/facts{one.place.file}".rstrip("/"))) for one in error.problems)
+        error.problems = tuple(
+            problem._replace(place=problem.place and Place(f"/facts{problem.place.file}".rstrip("/"))) for problem in error.problems
+        )
         raise
 
 
@@ -81,8 +83,8 @@ def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
 
 def has_facts(deployment: Deployment) -> bool:
     """Whether anything is known."""
-    items = [one for listing in deployment.listings.values() for one in listing.items]
-    return bool(_said(deployment) or deployment.unattributed or any(one.facts or not stands_in(one) for one in items))
+    items = [item for listing in deployment.listings.values() for item in listing.items]
+    return bool(_said(deployment) or deployment.unattributed or any(item.facts or not stands_in(item) for item in items))
 
 
 def _said(deployment: Deployment) -> dict[str, Fact]:
@@ -94,7 +96,7 @@ def added(old: Knowledge, new: Knowledge, *, machine: str, fewer: bool) -> Knowl
     """Return what is known after new evidence; a waiver takes the place of one for the same clause."""
     before, after = old.reading, new.reading
     # What was not understood is still not accounted for.
-    words = (*(one for one in before.deployment.words if not one.fields), *after.deployment.words)
+    words = (*(word for word in before.deployment.words if not word.fields), *after.deployment.words)
     after = after._replace(deployment=named(after.deployment, before.deployment, machine=machine))
     earlier = matched(before.deployment, after.deployment, fewer=fewer)
     if after.deployment.facts or len(after.deployment.listing("nodes").items) > 1:
@@ -103,10 +105,13 @@ def added(old: Knowledge, new: Knowledge, *, machine: str, fewer: bool) -> Knowl
     again = {file for file, _ in (*after.read, *after.unread)}
     reading = Reading(
         deployment=deployment,
-        read=(*after.read, *(one for one in before.read if one[0] not in again)),
-        unread=(*after.unread, *(one for one in before.unread if one.file not in again)),
-        waivers=(*(one for one in before.waivers if one.clause not in {each.clause for each in after.waivers}), *after.waivers),
-        silent=(*after.silent, *(one for one in before.silent if one not in again)),
+        read=(*after.read, *(entry for entry in before.read if entry[0] not in again)),
+        unread=(*after.unread, *(entry for entry in before.unread if entry.file not in again)),
+        waivers=(
+            *(waiver for waiver in before.waivers if waiver.clause not in {waiver.clause for waiver in after.waivers}),
+            *after.waivers,
+        ),
+        silent=(*after.silent, *(file for file in before.silent if file not in again)),
     )
     return Knowledge(reading, old.nobody_knows, new.more_unread)
 
@@ -118,13 +123,13 @@ def answered(known: Knowledge, answers: Answers) -> Knowledge:
     old = known.reading.deployment
     nodes = old.listing("nodes")
     said = with_answers(
-        deployment_of(old.name, {}, {"nodes": nodes._replace(items=tuple(node_of(one.name, {}) for one in nodes.items))}), answers
+        deployment_of(old.name, {}, {"nodes": nodes._replace(items=tuple(node_of(item.name, {}) for item in nodes.items))}), answers
     )
-    of_all = {name for one in nodes.items[:1] for name in one.values if all(name in each.values for each in nodes.items)}
-    stays = {one.name: set(one.values) - of_all for one in nodes.items}
+    of_all = {name for item in nodes.items[:1] for name in item.values if all(name in item.values for item in nodes.items)}
+    stays = {item.name: set(item.values) - of_all for item in nodes.items}
     items = tuple(
-        node_of(one.name, {name: fact for name, fact in one.facts.items() if name not in stays.get(one.name, ())})
-        for one in said.listing("nodes").items
+        node_of(item.name, {name: fact for name, fact in item.facts.items() if name not in stays.get(item.name, ())})
+        for item in said.listing("nodes").items
     )
     deployment = with_newer(old, with_nodes(said, items))._replace(words=old.words)
     unknown = tuple(name for name, value in {**dict.fromkeys(known.nobody_knows), **answers}.items() if value is None)
@@ -143,8 +148,8 @@ def for_case(reading: Reading) -> Reading:
 
 def to_edit(known: Knowledge, file: str) -> str:
     """Return a deployment file for a form: what was not understood stands in it, and counts until its line is deleted."""
-    left = [one.words for one in known.reading.deployment.words if not one.fields]
-    return "".join(f"{_NOT_UNDERSTOOD}{one}\n" for one in left) + re.sub(r", then: supportable check .*", ".", file, count=1)
+    left = [word.words for word in known.reading.deployment.words if not word.fields]
+    return "".join(f"{_NOT_UNDERSTOOD}{phrase}\n" for phrase in left) + re.sub(r", then: supportable check .*", ".", file, count=1)
 
 
 def edited(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
@@ -153,14 +158,17 @@ def edited(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
     What such a file does not show stays, too: waivers, other lists than nodes, facts on which sources disagree, and that a list is partial.
     """
     before, after = old.reading.deployment, written.reading.deployment
-    was, nodes = {one.name: one.facts for one in before.listing("nodes").items}, after.listing("nodes")
+    was, nodes = {item.name: item.facts for item in before.listing("nodes").items}, after.listing("nodes")
     items = tuple(
-        node_of(one.name, _sourced(was.get(one.name, {}), one.facts)) for one in nodes.items if was or one.facts or not stands_in(one)
+        node_of(item.name, _sourced(was.get(item.name, {}), item.facts)) for item in nodes.items if was or item.facts or not stands_in(item)
     )
-    words = (*(one for one in before.words if not one.fields and f"{_NOT_UNDERSTOOD}{one.words}" in text), *after.words)
-    same_nodes = set(was) == {one.name for one in items} or (not was and all(map(stands_in, items)))
+    words = (*(word for word in before.words if not word.fields and f"{_NOT_UNDERSTOOD}{word.words}" in text), *after.words)
+    same_nodes = set(was) == {item.name for item in items} or (not was and all(map(stands_in, items)))
     nodes = (before.listing("nodes") if same_nodes else nodes)._replace(items=items)
-    listings = {**before.listings, **{name: one for name, one in {**after.listings, "nodes": nodes}.items() if one.items or one.complete}}
+    listings = {
+        **before.listings,
+        **{name: listing for name, listing in {**after.listings, "nodes": nodes}.items() if listing.items or listing.complete},
+    }
     made = deployment_of(before.name, _sourced(before.facts, after.facts), listings, before.unattributed)
     return old._replace(reading=old.reading._replace(deployment=made._replace(words=words)))
 

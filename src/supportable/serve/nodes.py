@@ -37,24 +37,24 @@ def _key(node: Item) -> str:
 def named(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
     """Return new evidence with the name of the machine that it does not name; beside known nodes it needs one."""
     nodes = new.listing("nodes").items
-    if not any(one.name == UNNAMED for one in nodes) or not (machine or old.listing("nodes").items):
+    if not any(node.name == UNNAMED for node in nodes) or not (machine or old.listing("nodes").items):
         return new
     if not machine:
         raise Refusal(422, "this does not say which machine it is of", "give the name of the machine with it (`machine`)")
-    return with_nodes(new, (one._replace(name=machine) if one.name == UNNAMED else one for one in nodes))
+    return with_nodes(new, (node._replace(name=machine) if node.name == UNNAMED else node for node in nodes))
 
 
 def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
     """Return what was known, with each new node in the place of the made-up one that is most like it."""
     nodes, real = list(old.listing("nodes").items), new.listing("nodes")
     known, seen = set(map(_key, nodes)), set(map(_key, real.items))
-    for node in (one for one in real.items if _key(one) not in known):
+    for node in (item for item in real.items if _key(item) not in known):
         # An unnamed machine is one of a complete list; beside a single new node it may be another.
-        free = [one for one in nodes if _key(one) not in seen and (stands_in(one) or (one.name == UNNAMED and real.complete))]
+        free = [node for node in nodes if _key(node) not in seen and (stands_in(node) or (node.name == UNNAMED and real.complete))]
         if free:
-            best = min(free, key=lambda one: sum(node.values.get(name, value) != value for name, value in one.values.items()))
+            best = min(free, key=lambda candidate: sum(node.values.get(name, value) != value for name, value in candidate.values.items()))
             nodes[nodes.index(best)] = best._replace(name=node.name)
-    gone = [one.name for one in nodes if _key(one) not in seen]
+    gone = [node.name for node in nodes if _key(node) not in seen]
     if real.complete and gone and not fewer:
         hint = "confirm that they have left (`fewer_nodes`); to tell of some nodes only, write `nodes: {partial: true, items: [...]}`"
         raise Refusal(409, f"this lists all nodes, and these are not among them: {', '.join(gone)}", hint)

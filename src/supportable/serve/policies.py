@@ -44,11 +44,11 @@ class Policies(NamedTuple):
 
 def policies_of(packs: Sequence[Pack]) -> Policies:
     """Return packs ready to be shown and searched."""
-    plain = {one.id: pack_values(one) for one in packs}
+    plain = {pack.id: pack_values(pack) for pack in packs}
     tables = [_table(pack, matrix, table) for pack in packs for matrix, table in zip(pack.matrices, plain[pack.id]["tables"], strict=True)]
     # Which product on which system is asked most; of one kind the newest document first.
-    tables.sort(key=lambda one: one["published"] or "", reverse=True)
-    tables.sort(key=lambda one: sum(not column.startswith(_WHAT_RUNS) for column in one["columns"]))
+    tables.sort(key=lambda table: table["published"] or "", reverse=True)
+    tables.sort(key=lambda table: sum(not column.startswith(_WHAT_RUNS) for column in table["columns"]))
     pack_of = {clause.id: pack.id for pack in packs for clause in with_all_topics(pack).clauses}
     return Policies(plain, tables, pack_of, life_cycles_in(packs))
 
@@ -57,13 +57,13 @@ def _table(pack: Pack, matrix: Matrix, table: dict[str, Any]) -> dict[str, Any]:
     document = pack.document(table["document"])
     about = [issuer_name(pack.issuer), pack.subject, document.title, table["section"], *map(label, matrix.columns)]
     # A release in a title says nothing of one row.
-    general = [re.sub(r"\d+", "", one) for one in about]
+    general = [re.sub(r"\d+", "", text) for text in about]
     rows = [
-        {**plain, "phrases": sorted({" ".join(_words(one)) for one in (*general, *_named(row, plain, pack.subject))})}
+        {**plain, "phrases": sorted({" ".join(_words(text)) for text in (*general, *_named(row, plain, pack.subject))})}
         for row, plain in zip(matrix.rows, table["rows"], strict=True)
         if is_current(row)
     ]
-    says = next((one.says for one in pack.clauses if matrix.id in matrices_read(one)), "")
+    says = next((clause.says for clause in pack.clauses if matrix.id in matrices_read(clause)), "")
     return {
         **table,
         "rows": rows,
@@ -84,15 +84,15 @@ def _named(row: Row, plain: dict[str, Any], subject: str) -> Iterator[str]:
         # Elsewhere a range is two columns, such as the oldest and the newest domain controller, and neither holds alone.
         whole = isinstance(cell, Is) or (isinstance(cell, Order) and cell.field.startswith(_WHAT_RUNS))
         if cell is not None and whole and FIELDS[cell.field].kind == "name" and text != "none":
-            fitting = (one for one in FIELDS[cell.field].values if holds(cell, one) is TRUE)
-            yield from (f"{name_of(cell.field, one)} {full_name_of(cell.field, one)}" for one in fitting)
+            fitting = (value for value in FIELDS[cell.field].values if holds(cell, value) is TRUE)
+            yield from (f"{name_of(cell.field, value)} {full_name_of(cell.field, value)}" for value in fitting)
         elif cell is not None:
             yield f"{label(cell.field)} {text}"
 
 
 def _words(text: str) -> list[str]:
     """Return the words that count; of a version its first number, for rows name minor releases in ranges."""
-    return [one for one in re.findall(r"[^\W_]+", re.sub(r"(?<=\d)(?:\.\d+)+", "", text.lower())) if one not in FILLERS]
+    return [word for word in re.findall(r"[^\W_]+", re.sub(r"(?<=\d)(?:\.\d+)+", "", text.lower())) if word not in FILLERS]
 
 
 def _sought(words: str) -> list[set[str]]:

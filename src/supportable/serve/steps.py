@@ -59,7 +59,7 @@ def standing_answers(call: Call, kept: Kept, rows: Sequence[Row]) -> Iterator[St
 
 
 def _without_step(call: Call, kept: Kept, number: int) -> Knowledge:
-    before, after = (deployments.load(call, kept.id, number=each).known for each in (number - 1, number))
+    before, after = (deployments.load(call, kept.id, number=step).known for step in (number - 1, number))
     return reverted(kept.known, before=before, after=after)
 
 

@@ -37,23 +37,23 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
     def lines() -> Iterator[str]:
         writer = csv.writer(_Line())
         yield "\ufeff" + writer.writerow(COLUMNS)
-        for one in selection.systems(call.database, chosen):
-            yield writer.writerow(map(escape_formula, _cells(one)))
+        for system in selection.systems(call.database, chosen):
+            yield writer.writerow(map(escape_formula, _cells(system)))
 
     return spooled(call, lines(), f"{name}.csv")
 
 
-def _cells(one: System) -> tuple[str, ...]:
-    summary = one.summary
+def _cells(system: System) -> tuple[str, ...]:
+    summary = system.summary
     day, what = summary.endings[0] if summary.endings else ("", "")
     return (
-        one.name,
-        "" if one.owner == NO_OWNER else one.owner,
+        system.name,
+        "" if system.owner == NO_OWNER else system.owner,
         STATUSES[summary.status],
         summary.product,
         summary.system,
         str(summary.nodes or ""),
-        " ".join(one.node_names),
+        " ".join(system.node_names),
         day,
         what,
         "\n".join(problem.words for problem in summary.problems),
@@ -61,8 +61,8 @@ def _cells(one: System) -> tuple[str, ...]:
         "\n".join(summary.conditions),
         next(iter(summary.questions), ""),
         summary.headline,
-        one.fleet_name,
-        one.day,
+        system.fleet_name,
+        system.day,
     )
 
 

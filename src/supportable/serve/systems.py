@@ -61,7 +61,7 @@ AFTER = Input("after", "The cursor of `next`", most=8_000)
 
 def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
     """Return the systems that a filter means, by default that of the address. Every selection is made here, from who asks."""
-    given: dict[str, Any] = {one.name: (call.given if asked is None else asked).get(one.name) or "" for one in FILTER}
+    given: dict[str, Any] = {field.name: (call.given if asked is None else asked).get(field.name) or "" for field in FILTER}
     owner, status, ends = given.pop("owner"), given.pop("status"), given.pop("ends")
     days = days_of(ends) if ends else None
     return Selection(call.who.tenant, owners=narrowed_owners(call.who, owner), statuses=(status,) if status else None, days=days, **given)
@@ -75,7 +75,7 @@ def selected_deployments(call: Call) -> Selection:
 
 def filter_of(call: Call) -> dict[str, Any]:
     """Return the filter of the address, as links carry it on."""
-    return {one.name: "true" if value is True else value for one in FILTER if (value := call.given.get(one.name))}
+    return {field.name: "true" if value is True else value for field in FILTER if (value := call.given.get(field.name))}
 
 
 def days_of(ends: str) -> tuple[str, str]:
@@ -145,7 +145,7 @@ def knowledge_of(call: Call, system: System) -> Knowledge:
         return deployments.load(call, system.deployment).known
     export = fleets.load(call, system.fleet).files["export"][0]
     deployment = doubted_deployment(system.row, Source(export, None, f"key {system.name}"))
-    check_size(len(one.items) for one in deployment.listings.values())
+    check_size(len(listing.items) for listing in deployment.listings.values())
     return Knowledge(Reading(deployment, ((export, "export"),), ()))
 
 

@@ -32,7 +32,7 @@ def _tag(case: CaseFile) -> dict[str, str]:
 
 
 def _recorded(call: Call, case: CaseFile) -> Response:
-    held = [objection_of(one) for one in cases.objections(case)]
+    held = [objection_of(objection) for objection in cases.objections(case)]
     body = {"id": case.id, "number": case.log[-1].number, "receipt": cases.receipt_of(case), "objections": held}
     return reply(body, 201, headers={**_tag(case), **location(call, "cases", case.id)})
 
@@ -40,7 +40,7 @@ def _recorded(call: Call, case: CaseFile) -> Response:
 def list_cases(call: Call) -> Response:
     """List cases: whose they are, and what each waits for."""
     found = cases.listed(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
-    rows = {one.case: {"id": one.case, **one.summary} for one in found}
+    rows = {row.case: {"id": row.case, **row.summary} for row in found}
     return page(call, rows, items=lambda ids: map(rows.get, ids))
 
 
@@ -54,15 +54,19 @@ def get_case(call: Call) -> Response:
     case = cases.load(call)
     body = {
         "case": case_of(case),
-        "events": [event_of(one) for one in case.log],
-        "objections": [objection_of(one) for one in case.conduct(clock.today())],
+        "events": [event_of(event) for event in case.log],
+        "objections": [objection_of(objected) for objected in case.conduct(clock.today())],
         "handed_out": [dict(row) for row in cases.handed_out(call)],
     }
     return reply(body, headers=_tag(case))
 
 
-def _duty(one: Standing, issuer: str) -> dict[str, Any]:
-    return {**standing_of(one), "text": duty_words(one.clause, one.component), "sentence": duty_sentence(one.clause, issuer, one.component)}
+def _duty(standing: Standing, issuer: str) -> dict[str, Any]:
+    return {
+        **standing_of(standing),
+        "text": duty_words(standing.clause, standing.component),
+        "sentence": duty_sentence(standing.clause, issuer, standing.component),
+    }
 
 
 def get_next(call: Call) -> Response:
@@ -71,17 +75,17 @@ def get_next(call: Call) -> Response:
     step, is_open, issuer = case.next_step(), case.ledger.state.is_open, case.opening["issuer"]
     parties = [
         {
-            "party": one.party,
-            "name": provider_name(one.party, issuer, case.component),
-            "now": [_duty(each, issuer) for each in one.now],
-            "not_yet": [_duty(each, issuer) for each in (*one.unclear, *one.not_yet)],
-            "always": [_duty(each, issuer) for each in one.always],
+            "party": act.party,
+            "name": provider_name(act.party, issuer, case.component),
+            "now": [_duty(duty, issuer) for duty in act.now],
+            "not_yet": [_duty(duty, issuer) for duty in (*act.unclear, *act.not_yet)],
+            "always": [_duty(duty, issuer) for duty in act.always],
         }
-        for one in case.next_acts()
+        for act in case.next_acts()
         if is_open
     ]
     body = {"id": case.id, "open": is_open, "headline": told(case), "next_step": step and step._asdict(), "parties": parties}
-    about = {"component": case.component.plain(), "components": [one.plain() for one in case.components]}
+    about = {"component": case.component.plain(), "components": [component.plain() for component in case.components]}
     return reply({**body, **about, "page": address("cases", case.id)}, headers=_tag(case))
 
 
@@ -128,7 +132,9 @@ ROUTES = (
     ),
     Route(f"GET {_ONE}", get_case, (entries.COMPONENT,), gives="Case"),
     Route(f"GET {_ONE}/next", get_next, (entries.COMPONENT,), gives="Next"),
-    Route(f"GET {_ONE}/letter", get_letter, letters.TAKES, gives="Letters", files=tuple(one.media for one in letter_forms.FORMS.values())),
+    Route(
+        f"GET {_ONE}/letter", get_letter, letters.TAKES, gives="Letters", files=tuple(form.media for form in letter_forms.FORMS.values())
+    ),
     Route(
         f"POST {_ONE}/events",
         add_event,

@@ -46,12 +46,12 @@ def judge(call: Call) -> Response:
         raise Refusal(422, "`rule` goes with `words`", "send the question as `words`, and facts as `answers`")
     with learning.within_facts():
         deployment = deployment_from(call["facts"])
-    check_size(len(one.items) for one in deployment.listings.values())
+    check_size(len(listing.items) for listing in deployment.listings.values())
     return reply(_advice(call, advisor.check(deployment, answers=answers, as_of=as_of)))
 
 
-def _standing(one: Standing) -> dict[str, Any]:
-    return {**one._asdict(), "endings": [each._asdict() for each in one.endings]}
+def _standing(standing: Standing) -> dict[str, Any]:
+    return {**standing._asdict(), "endings": [ending._asdict() for ending in standing.endings]}
 
 
 def _whole(call: Call, kept: Kept) -> dict[str, Any]:
@@ -64,11 +64,11 @@ def _whole(call: Call, kept: Kept) -> dict[str, Any]:
         **_advice(call, advice),
         "facts": values_from(reading.deployment),
         "read": [{"file": file, "reader": reader} for file, reader in reading.read],
-        "unread": [one._asdict() for one in reading.unread],
+        "unread": [unread._asdict() for unread in reading.unread],
         "more_unread": kept.known.more_unread,
         "waivers": [
-            {"clause": one.waiver.clause, "until": one.waiver.until, "counts": one.counts, "why": one.why}
-            for one in advice.judgement.waivers
+            {"clause": waiver.waiver.clause, "until": waiver.waiver.until, "counts": waiver.counts, "why": waiver.why}
+            for waiver in advice.judgement.waivers
         ],
     }
 
@@ -78,7 +78,7 @@ def list_deployments(call: Call) -> Response:
     listed: Iterable[str] = deployments.names(call)
     if call["status"]:
         systems.pending(call)
-        listed = [one.deployment for one in selection.systems(call.database, systems.selected_deployments(call))]
+        listed = [system.deployment for system in selection.systems(call.database, systems.selected_deployments(call))]
     return page(call, listed, items=lambda ids: map(_standing, deployments.standings(call, ids)))
 
 

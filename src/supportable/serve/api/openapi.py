@@ -87,7 +87,7 @@ def _schemas() -> dict[str, Any]:
     found: dict[str, Any] = yaml.safe_load((here / "schemas.yaml").read_text(encoding="utf-8").replace('"#', f'"{_SCHEMAS}'))
     for name, file in _SHIPPED.items():
         schema = json.loads((here.parents[1] / file).read_text(encoding="utf-8").replace('"#/$defs/', f'"{_SCHEMAS}{name}.'))
-        found |= {f"{name}.{part}": one for part, one in schema.get("$defs", {}).items()}
+        found |= {f"{name}.{part}": definition for part, definition in schema.get("$defs", {}).items()}
         found[name] = {key: value for key, value in schema.items() if key not in ("$id", "$schema", "$defs")}
     found["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(USES)}"}]}
     about = "The form of a deployment file. It lists identifiers; names that people use, such as `RHEL 9.6` for `os`, are understood too."
@@ -107,7 +107,7 @@ def _operation(route: Route) -> dict[str, Any]:
         for name in re.findall(r"{(\w+)}", route.path)
     ]
     if route.method == "GET":
-        parameters += [{"name": one.name, "in": "query", "required": one.required, "schema": _input(one)} for one in route.takes]
+        parameters += [{"name": field.name, "in": "query", "required": field.required, "schema": _input(field)} for field in route.takes]
     if route.keeps:
         about = "The same key and request get the first reply for 24 hours."
         parameters.append({"name": "Idempotency-Key", "in": "header", "schema": text, "description": about})
@@ -153,14 +153,14 @@ def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
     if route.raw_body:
         return {"application/octet-stream": {"schema": _FILE}}
     forms = [
-        [*(one._replace(choices={kind: ""}) if one.name == "kind" else one for one in route.takes), *more]
+        [*(field._replace(choices={kind: ""}) if field.name == "kind" else field for field in route.takes), *more]
         for kind, more in route.kinds.items()
     ] or [list(route.takes)]
-    files = [one for form in forms for one in form if one.kind in ("file", "files")]
+    files = [field for form in forms for field in form if field.kind in ("file", "files")]
     found = (
         {}
-        if any(one.required for one in files)
-        else {MEDIA["json"]: [_object([one for one in form if one not in files], notes) for form in forms]}
+        if any(file.required for file in files)
+        else {MEDIA["json"]: [_object([field for field in form if field not in files], notes) for form in forms]}
     )
     found |= {"multipart/form-data": [_object(form, notes) for form in forms]} if files else {}
     bodies = {media: {"schema": {"oneOf": schemas} if route.kinds else schemas[0]} for media, schemas in found.items()}
@@ -170,41 +170,46 @@ def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _object(takes: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
-    required = [one.name for one in takes if one.required]
-    made = {"type": "object", "properties": {one.name: _input(one) for one in takes}, "required": required, "additionalProperties": False}
+    required = [field.name for field in takes if field.required]
+    made = {
+        "type": "object",
+        "properties": {field.name: _input(field) for field in takes},
+        "required": required,
+        "additionalProperties": False,
+    }
     needed = [
-        {"required": [one.name], **({} if notes.get("may_be_empty") else {"properties": {one.name: _filled(one)}})}
-        for one in takes
-        if one.name in notes.get("any_of", ())
+        {"required": [field.name], **({} if notes.get("may_be_empty") else {"properties": {field.name: _filled(field)}})}
+        for field in takes
+        if field.name in notes.get("any_of", ())
     ]
     pairs = {"dependentRequired": {FIELD.name: [VALUE.name], VALUE.name: [FIELD.name]}} if FIELD in takes else {}
     return {**made, **pairs, **({"oneOf" if notes.get("only_one") else "anyOf": needed} if needed else {})}
 
 
-def _filled(one: Input) -> dict[str, Any]:
+def _filled(field: Input) -> dict[str, Any]:
     """Return what keeps a value from being empty, which counts as not sent."""
     filled: dict[str, dict[str, Any]] = {"line": _NOT_BLANK, "text": _NOT_BLANK, "object": {"minProperties": 1}, "files": {"minItems": 1}}
-    return filled.get(one.kind, {})
+    return filled.get(field.kind, {})
 
 
-def _input(one: Input) -> dict[str, Any]:
+def _input(field: Input) -> dict[str, Any]:
     kinds: dict[str, dict[str, Any]] = {
-        "line": {"type": "string", "maxLength": one.most or LINE_MAX},
-        "text": {"type": "string", "maxLength": one.most or TEXT_MAX},
+        "line": {"type": "string", "maxLength": field.most or LINE_MAX},
+        "text": {"type": "string", "maxLength": field.most or TEXT_MAX},
         "day": {"type": "string", "format": "date"},
         "moment": {"type": "string", "anyOf": [{"format": "date-time"}, {"pattern": "^(([01]?[0-9]|2[0-3]):[0-5][0-9]|today|yesterday)$"}]},
-        "number": {"type": "integer", "minimum": 1, **({"maximum": one.most} if one.most else {})},
+        "number": {"type": "integer", "minimum": 1, **({"maximum": field.most} if field.most else {})},
         "flag": {"type": "boolean"},
         "object": {"type": "object"},
         "file": _FILE,
         "files": {"type": "array", "items": _FILE},
     }
-    more = {"description": one.help, "enum": list(one.choices), "default": one.default}
-    filled = _filled(one) if one.required else {}
+    more = {"description": field.help, "enum": list(field.choices), "default": field.default}
+    filled = _filled(field) if field.required else {}
     return {
-        "title": one.label,
-        **kinds[one.kind],
-        **_BY_NAME.get(one.name, {}),
+        "title": field.label,
+        **kinds[field.kind],
+        **_BY_NAME.get(field.name, {}),
         **filled,
         **{name: value for name, value in more.items() if value},
     }
@@ -214,4 +219,4 @@ def _describe(_call: Call) -> Response:
     return reply(description())
 
 
-ROUTES = (Route(f"GET {API}/openapi.json", _describe, needs="nothing"), *(one for routes in _SUBJECTS.values() for one in routes))
+ROUTES = (Route(f"GET {API}/openapi.json", _describe, needs="nothing"), *(route for routes in _SUBJECTS.values() for route in routes))

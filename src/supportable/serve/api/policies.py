@@ -18,7 +18,7 @@ def list_policies(call: Call) -> Response:
     """List the policies that are applied."""
     packs = call.console.policies.packs
     return page(
-        call, packs, items=lambda ids: ({name: packs[one][name] for name in ("id", "issuer", "subject", "revision")} for one in ids)
+        call, packs, items=lambda ids: ({name: packs[pack][name] for name in ("id", "issuer", "subject", "revision")} for pack in ids)
     )
 
 

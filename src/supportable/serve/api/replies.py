@@ -35,14 +35,14 @@ def problem(refusal: Refusal) -> Response:
     """Return a refusal with all its problems."""
     body = {"type": "about:blank", "title": HTTPStatus(refusal.status).phrase, "status": refusal.status, "detail": refusal.message}
     headers = {401: {"www-authenticate": "Bearer"}, 503: {"retry-after": "5"}}.get(refusal.status, {})
-    body |= {"hint": refusal.hint, "errors": [_error(one) for one in refusal.problems], "documentation": f"{API}/openapi.json"}
+    body |= {"hint": refusal.hint, "errors": [_error(problem) for problem in refusal.problems], "documentation": f"{API}/openapi.json"}
     return reply(body, refusal.status, headers={**headers, "content-type": "application/problem+json"})
 
 
-def _error(one: Problem) -> dict[str, Any]:
-    place = one.place
+def _error(problem: Problem) -> dict[str, Any]:
+    place = problem.place
     where = {} if place is None else {"pointer": place.file} if place.file.startswith("/") else {"file": place.file, "line": place.line}
-    return {"detail": one.message, "hint": one.hint, **where}
+    return {"detail": problem.message, "hint": problem.hint, **where}
 
 
 def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterable[object]]) -> Response:
@@ -51,7 +51,7 @@ def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterab
         after = b64decode(call["after"], b"-_", validate=True).decode()
     except ValueError:
         raise Refusal(422, "`after` is no cursor", "follow `next` of the page before") from None
-    left = sorted(one for one in keys if one > after)
+    left = sorted(key for key in keys if key > after)
     shown, following = left[: call["limit"]], None
     if len(left) > len(shown):
         query = urlencode({**call.sent, "after": urlsafe_b64encode(shown[-1].encode())})

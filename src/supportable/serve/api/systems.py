@@ -20,29 +20,29 @@ from supportable.serve.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN
 from supportable.serve.web.calls import MEDIA, Call, Route
 
 
-def _plain(one: System) -> dict[str, Any]:
-    summary = one.summary
+def _plain(system: System) -> dict[str, Any]:
+    summary = system.summary
     return {
-        "id": one.id,
-        "name": one.name,
-        "owner": None if one.owner == NO_OWNER else one.owner,
-        "fleet": one.fleet or None,
-        "deployment": one.deployment or None,
+        "id": system.id,
+        "name": system.name,
+        "owner": None if system.owner == NO_OWNER else system.owner,
+        "fleet": system.fleet or None,
+        "deployment": system.deployment or None,
         **summary._asdict(),
         "status": summary.plain_status,
         "shown_status": summary.status,
         "problems": [problem._asdict() for problem in summary.problems],
         "endings": [end._asdict() for end in summary.endings],
-        "as_of": one.day,
-        "policy": one.policy,
-        "page": systems.path_of(one),
+        "as_of": system.day,
+        "policy": system.policy,
+        "page": systems.path_of(system),
     }
 
 
 def _pending(call: Call) -> list[dict[str, Any]]:
     return [
-        {"fleet": one.fleet or None, "progress": one.progress, "errors": [problem.message for problem in one.problems]}
-        for one in systems.pending(call, call["fleet"])
+        {"fleet": work.fleet or None, "progress": work.progress, "errors": [problem.message for problem in work.problems]}
+        for work in systems.pending(call, call["fleet"])
     ]
 
 
@@ -64,7 +64,8 @@ def count_systems(call: Call) -> Response:
 
     def plain(tallies: Iterable[Tally]) -> list[dict[str, Any]]:
         return [
-            {**({"day": one.day} if one.day else {}), "text": one.text, "count": one.total, "statuses": one.statuses} for one in tallies
+            {**({"day": tally.day} if tally.day else {}), "text": tally.text, "count": tally.total, "statuses": tally.statuses}
+            for tally in tallies
         ]
 
     chosen, pending, database = systems.selected(call), _pending(call), call.database
@@ -78,7 +79,7 @@ def count_systems(call: Call) -> Response:
 def systems_csv(call: Call) -> Response:
     """Get the systems for a spreadsheet. While some are being judged the reply is 202."""
     chosen = systems.selected(call)
-    if any(not one.problems for one in systems.pending(call, call["fleet"])):
+    if any(not work.problems for work in systems.pending(call, call["fleet"])):
         return when_ready(None)
     return system_files.csv_file(call, chosen, "systems")
 
@@ -110,9 +111,9 @@ def list_changes(call: Call) -> Response:
     pending, limit = _pending(call), call["limit"]
     rows = changes.changes(call.database, systems.selected(call), after="".join(systems.from_cursor(call["after"], 1)), limit=limit + 1)
     items = (
-        {name: value or None for name, value in one._asdict().items() if name not in ("id", "is_there")}
-        | ({"owner": None} if one.owner == NO_OWNER else {})
-        for one in rows[:limit]
+        {name: value or None for name, value in row._asdict().items() if name not in ("id", "is_there")}
+        | ({"owner": None} if row.owner == NO_OWNER else {})
+        for row in rows[:limit]
     )
     return _page(call, items, systems.cursor(rows[limit - 1].id) if rows[limit:] else "", pending)
 

@@ -35,15 +35,17 @@ def with_forms(assumed: Sequence[Assumed], deployment: Deployment) -> list[tuple
 def answer_values(call: Call, advice: Advice, target: Target | None = None) -> dict[str, Any]:
     """Return the values of the template, read-only without a `target`; each choice of the next question carries all answers after it."""
     question, *later = advice.questions or (None,)
-    said = [(one.text, one.text) for one in question.choices] if question else []
-    others = {one.text: Form(one) for one in reversed(later) if one and question and one.text != question.text}
+    said = [(choice.text, choice.text) for choice in question.choices] if question else []
+    others = {waiting.text: Form(waiting) for waiting in reversed(later) if waiting and question and waiting.text != question.text}
     return {
         "advice": advice,
         "target": target,
         "servers": servers_of(advice.judgement.deployment),
         "question": question,
         "later": list(reversed(others.values())),
-        "choices": [(text, {**advice.answers, **question.read(one)}) for text, one in (*said, ("Nobody knows", None))] if question else [],
+        "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*said, ("Nobody knows", None))]
+        if question
+        else [],
         "said": SAID._replace(label="Or in your words" if said else SAID.label),
         "assumptions": with_forms(advice.answer.assumed, advice.judgement.deployment),
         "facts": fact_groups(advice.judgement.deployment, kept=bool(target and target.kept)) if advice.answer.kind == VERDICT else {},
@@ -54,11 +56,14 @@ def answer_values(call: Call, advice: Advice, target: Target | None = None) -> d
 def _sources(policies: Policies, advice: Advice) -> Iterator[dict[str, Any]]:
     seen = set()
     answer = advice.answer
-    names = [one.clause for part in (answer.findings, answer.silent, answer.fine) for one in part]
-    for name in (*names, *(name for one in answer.contradictions for name in (one.prevailing, one.yielding))):
+    names = [item.clause for part in (answer.findings, answer.silent, answer.fine) for item in part]
+    for name in (*names, *(name for contradiction in answer.contradictions for name in (contradiction.prevailing, contradiction.yielding))):
         if name in policies.pack_of:
             pack = policies.packs[policies.pack_of[name]]
             cited = policies.clause(name)["document"]
             if cited not in seen:
                 seen.add(cited)
-                yield {**next(one for one in pack["documents"] if one["id"] == cited), "rule": f"{address('policies', pack['id'])}#{name}"}
+                yield {
+                    **next(document for document in pack["documents"] if document["id"] == cited),
+                    "rule": f"{address('policies', pack['id'])}#{name}",
+                }

@@ -31,7 +31,7 @@ _GROUPS = {
 
 def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
     """Return the kind of the form, its fields, links to its variants, and the other kinds that can be entered now, in groups."""
-    kinds = [one for one in ENTRIES if one != "reopen"] if case.ledger.state.is_open else list(_AFTER_THE_END)
+    kinds = [entry for entry in ENTRIES if entry != "reopen"] if case.ledger.state.is_open else list(_AFTER_THE_END)
     events = {kind: _events(case, kind) for kind in ("arrived", "correct")}
     chosen = call.sent if str(call.sent.get("kind")) in ENTRIES else _awaited(case)
     kind = chosen["kind"]
@@ -42,8 +42,10 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
         "deployment": deployments.names(call),
     }
     fields = {
-        one.name: one._replace(choices=choices.get(one.name, one.choices), default=chosen.get(one.name, one.default))
-        for one in (with_names(field, case) for field in ENTRIES[kind].takes)
+        offered_field.name: offered_field._replace(
+            choices=choices.get(offered_field.name, offered_field.choices), default=chosen.get(offered_field.name, offered_field.default)
+        )
+        for offered_field in (with_names(field, case) for field in ENTRIES[kind].takes)
     }
     instead: list[tuple[str, dict[str, str]]] = []
     if "act" in fields:
@@ -56,9 +58,12 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
     elif kind == "owner" and not call.sent.get("unlisted") and not call.refused:
         fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.people(call)})
         instead = [("Somebody who is not listed", {"unlisted": "true"})]
-    offered = [one for one in kinds if one != kind and events.get(one, True)]
-    others = {heading: {one: ENTRIES[one].title for one in offered if _heading(one) == heading} for heading in ("", *_GROUPS, _MANAGE)}
-    beside = [with_names(one, case) for one in BESIDE if kind != "forget" and not (one.name == "by" and kind in ("act", "reply"))]
+    offered = [candidate for candidate in kinds if candidate != kind and events.get(candidate, True)]
+    others = {
+        heading: {candidate: ENTRIES[candidate].title for candidate in offered if _heading(candidate) == heading}
+        for heading in ("", *_GROUPS, _MANAGE)
+    }
+    beside = [with_names(field, case) for field in BESIDE if kind != "forget" and not (field.name == "by" and kind in ("act", "reply"))]
     about = {"kind": kind, "title": ENTRIES[kind].title, "of_component": kind in (*RECORDS_OF_A_COMPONENT, "act", "reply")}
     return {**about, "fields": list(fields.values()), "instead": instead, "beside": beside, "others": others}
 
@@ -70,7 +75,7 @@ def _heading(kind: str) -> str:
 def _with_acts(field: Input, case: CaseFile, party: str) -> Input:
     """Return the field with the acts of one party: first those that the policy names for this stage of the case or a later one."""
     every = acts_of(party, case.duties, case.component)
-    named = [one.clause.act for side in case.next_acts() if side.party == party for one in (*side.now, *side.unclear, *side.not_yet)]
+    named = [duty.clause.act for side in case.next_acts() if side.party == party for duty in (*side.now, *side.unclear, *side.not_yet)]
     usual = dict.fromkeys(act for act in (field.default, *named) if act in every)
     return field._replace(choices={act: act_words(act, case.component) for act in (*usual, *every)}, usual=len(usual))
 
@@ -88,12 +93,12 @@ def with_names(field: Input, case: CaseFile) -> Input:
 
 def _events(case: CaseFile, kind: str) -> dict[str, str]:
     if kind == "arrived":
-        return {str(one.number): one.text[:80] for one in case.ledger.requests if not one.met}
+        return {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
     gone = struck(case.log)
     return {
-        str(one.number): f"{one.number}: {event_words(one)[:80]}"
-        for one in case.log[1:]
-        if one.number not in gone and one.kind != "removed"
+        str(event.number): f"{event.number}: {event_words(event)[:80]}"
+        for event in case.log[1:]
+        if event.number not in gone and event.kind != "removed"
     }
 
 

@@ -33,8 +33,8 @@ from supportable.serve.work import tasks
 
 _SHOW = Input("show", "Show", choices={"mine": "My work", "open": "All open", "late": "Late", "all": "All"}, default="mine")
 _WORDS = Input("words", "Or describe the deployment", "text", required=True, most=1_000, help="Such as `RHEL 9 Pacemaker with DRBD`.")
-_SYSTEM = Input("system", "Ticket system", required=True, choices={key: one.name for key, one in ticket_fields.SYSTEMS.items()})
-_OWN = tuple(Input(name, f"For {one.name}: {what}") for one in ticket_fields.SYSTEMS.values() for name, what in one.needs.items())
+_SYSTEM = Input("system", "Ticket system", required=True, choices={key: system.name for key, system in ticket_fields.SYSTEMS.items()})
+_OWN = tuple(Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items())
 
 _CAUSE = {
     "unknown": "not recorded as a cause",
@@ -54,14 +54,14 @@ _WITHOUT = {"requested": "a reproduction was asked for", "appears": "the issue a
 def _list(call: Call) -> Response:
     today, sought = clock.today(), call.given.get("find", "")
     every = [
-        one
-        for one in brief.by_urgency(cases.listed(call), today)
-        if any(sought.casefold() in str(text).casefold() for text in (one.case, *map(one.summary.get, ("title", "ticket", "deployment"))))
+        row
+        for row in brief.by_urgency(cases.listed(call), today)
+        if any(sought.casefold() in str(text).casefold() for text in (row.case, *map(row.summary.get, ("title", "ticket", "deployment"))))
     ]
-    still = [one for one in every if one.summary["status"] == "open"]
+    still = [row for row in every if row.summary["status"] == "open"]
     # A case that nobody owns is everybody's work.
-    mine = [one for one in still if str(one.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
-    lists = {"mine": mine, "open": still, "late": [one for one in still if brief.is_late(one.summary, today)], "all": every}
+    mine = [row for row in still if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
+    lists = {"mine": mine, "open": still, "late": [row for row in still if brief.is_late(row.summary, today)], "all": every}
     given = {"show": "mine", "page": 1, "find": "", **call.given}
     kept = cases.OPENING[0]._replace(label="About which deployment", choices=deployments.names(call))
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
@@ -90,15 +90,15 @@ def _describe(call: Call) -> Response:
 def _new(call: Call) -> Response:
     kept = deployments.load(call)
     answer = deployments.advice_for(call, kept.known).answer
-    fields = {one.name: one for one in cases.OPENING}
-    issuer = fields["issuer"]._replace(choices={one: issuer_name(one) for one in answer.involved}, required=True, help="")
+    fields = {field.name: field for field in cases.OPENING}
+    issuer = fields["issuer"]._replace(choices={vendor: issuer_name(vendor) for vendor in answer.involved}, required=True, help="")
     other_issuer = issuer._replace(required=False, help="Leave it empty for the vendor of the application or the cluster.")
     deployment = kept.known.reading.deployment
     vendors = case_vendors(deployment, answer.involved)
-    there = {one.id: described(one) for vendor in vendors or [""] for one in components_of(deployment, vendor)}
+    there = {component.id: described(component) for vendor in vendors or [""] for component in components_of(deployment, vendor)}
     first = [fields["issue"], fields["related"], *([issuer] if len(vendors) > 1 else [])]
     first += [*([fields["component"]._replace(choices=there, help="")] if there else []), fields["ticket"], fields["priority"]]
-    other = [one._replace(choices=components.kinds()) if one.name == "component_kind" else one for one in entries.NEW_COMPONENT]
+    other = [field._replace(choices=components.kinds()) if field.name == "component_kind" else field for field in entries.NEW_COMPONENT]
     more = [fields["owner"], fields["as_of"], fields["document"], *([] if issuer in first else [other_issuer])]
     return show(call, "case_new", fields=first, other=other, more=more, **in_frame(call, kept))
 
@@ -131,7 +131,11 @@ def _one(call: Call) -> Response:
         "case",
         case=case,
         shown=_shown(case),
-        views=[case.about(one) for one in case.components if one != CLUSTER_SERVICE or is_third_party_cluster(case.deployment)],
+        views=[
+            case.about(component)
+            for component in case.components
+            if component != CLUSTER_SERVICE or is_third_party_cluster(case.deployment)
+        ],
         described=described,
         course=_course,
         letters=letters_due(case),
@@ -147,9 +151,9 @@ def _one(call: Call) -> Response:
         struck=struck(case.log),
         packs=case.sources,
         missing={
-            one.clause.id: tuple(dict.fromkeys(label(read.field) for read in one.missing))
-            for one in case.verdict.findings
-            if one.clause.kind == "duty"
+            finding.clause.id: tuple(dict.fromkeys(label(read.field) for read in finding.missing))
+            for finding in case.verdict.findings
+            if finding.clause.kind == "duty"
         },
         words=words,
         removed=REMOVED_TEXT,
@@ -165,7 +169,9 @@ def _hand_over(call: Call) -> Response:
     case = cases.load(call)
     with call.cases() as store:
         verified = casework.verify_case(store, case.id, "", call.console.question().cache)
-    replies = [words.event_words(case.log[one.number - 1]) for one in happened(case.log) if one.kind == "answered" and is_about(one, case)]
+    replies = [
+        words.event_words(case.log[event.number - 1]) for event in happened(case.log) if event.kind == "answered" and is_about(event, case)
+    ]
     return show(
         call,
         "case_hand_over",

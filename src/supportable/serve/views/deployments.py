@@ -68,7 +68,11 @@ def _one(call: Call, deployment: str = "") -> Response:
     history = deployments.history(call, kept.id)
     called = {row["name"] for row in history}
     # A case names its deployment; one from before this was kept is about another of that name.
-    own = [one for one in cases.listed(call) if one.summary.get("deployment") in called and one.first_at >= history[-1]["at"]]
+    own = [
+        case_row
+        for case_row in cases.listed(call)
+        if case_row.summary.get("deployment") in called and case_row.first_at >= history[-1]["at"]
+    ]
     values = answer_values(call, deployments.advice_for(call, kept.known), _target(kept))
     values |= {"answers": list(steps.standing_answers(call, kept, history)), "matches": steps.matches(call, kept), "merging": _MERGING}
     values["heard"] = node_reports.last_heard(call, kept)
@@ -114,11 +118,11 @@ def _history(call: Call) -> Response:
 def _waivers(call: Call) -> Response:
     kept = deployments.load(call)
     advice, policies = deployments.advice_for(call, kept.known), call.console.policies
-    findings = list({one.clause: one for one in advice.answer.findings if one.clause in policies.pack_of}.values())
+    findings = list({finding.clause: finding for finding in advice.answer.findings if finding.clause in policies.pack_of}.values())
     # Several rules can find the same fault, and each needs its own waiver.
-    asked = {one.text for one in findings if one.clause == call.sent.get("clause")}
-    shown = [one for one in findings if one.text in asked] or findings
-    named = (*(one.clause for one in findings), *(one.clause for one in kept.known.reading.waivers))
+    asked = {finding.text for finding in findings if finding.clause == call.sent.get("clause")}
+    shown = [finding for finding in findings if finding.text in asked] or findings
+    named = (*(finding.clause for finding in findings), *(waiver.clause for waiver in kept.known.reading.waivers))
     values = {
         "waivers": advice.judgement.waivers,
         "findings": shown,

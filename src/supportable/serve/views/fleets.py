@@ -67,7 +67,7 @@ def _mend(call: Call) -> Response:
     if call["state"] != _state(fleet):
         raise changed_meanwhile("fleet")
     # A name that was emptied is empty, not as it was.
-    takes = [one.input if one.input.choices else one.input._replace(default="") for one in settings_of(fleet)]
+    takes = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
     mapping = call["mapping"] if "mapping" in call.sent else mended(fleet, check_inputs(call.sent, takes, strict=False))
     return go_to("fleets", fleets.update(call, mapping).id)
 
@@ -87,7 +87,7 @@ def _delete(call: Call) -> Response:
 
 def _refreshing(reply: Response, pending: Sequence[Pending]) -> Response:
     """Have a page load again while its fleet is being judged; that needs no script."""
-    if any(not one.problems for one in pending):
+    if any(not work.problems for work in pending):
         reply.status_code, reply.headers["refresh"] = 202, "2"
     return reply
 
@@ -112,9 +112,9 @@ def _answer(call: Call) -> Response:
 
 def _headline(counts: Mapping[str, int], noun: str) -> str:
     whole = many(sum(counts.values()), noun)
-    for status, one, several in _HEADLINES:
+    for status, singular, several in _HEADLINES:
         if count := counts.get(status):
-            return f"{number(count)} of {whole} {one if count == 1 else several}"
+            return f"{number(count)} of {whole} {singular if count == 1 else several}"
     return f"{whole}, none known to be unsupported"
 
 

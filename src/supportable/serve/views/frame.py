@@ -40,7 +40,7 @@ from supportable.serve.web.origins import POLICY
 from supportable.serve.work.tasks import Report
 from supportable.verdict.words import CONFIDENCE_WORDS
 
-SAVE = Input("save", "Format", choices={one: one for one in MEDIA})
+SAVE = Input("save", "Format", choices={form: form for form in MEDIA})
 PAGE = Input("page", "Page", "number", default=1)
 SURE = Input("sure", "Yes, delete it; this cannot be undone", "flag", required=True)
 ROWS = 50

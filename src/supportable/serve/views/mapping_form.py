@@ -80,7 +80,7 @@ def _plain(node: Node | None) -> Any:
         return {}
     if isinstance(node, Scalar):
         return _Quoted(node.text) if node.quoted else node.text
-    return [_plain(one) for one in node.items] if isinstance(node, Items) else {_plain(key): _plain(one) for key, one in node.pairs}
+    return [_plain(item) for item in node.items] if isinstance(node, Items) else {_plain(key): _plain(value) for key, value in node.pairs}
 
 
 def _read(text: str) -> dict[str, Any]:
@@ -98,13 +98,13 @@ def settings_of(fleet: Fleet) -> list[Setting]:
         *_columns(mapping, columns),
         *_another(columns),
     ]
-    return [one._replace(input=one.input._replace(name=f"m{number}")) for number, one in enumerate(found)]
+    return [setting._replace(input=setting.input._replace(name=f"m{number}")) for number, setting in enumerate(found)]
 
 
 def preview_of(fleet: Fleet) -> Mapping[str, Any] | None:
     """Return the clusters that the key of the mapping makes of the first rows; `None` where it puts no rows together."""
     key = _read(fleet.mapping).get("key")
-    return next((one for one in fleet.looks.get("previews", ()) if one["key"] in (key, [key])), None)
+    return next((preview for preview in fleet.looks.get("previews", ()) if preview["key"] in (key, [key])), None)
 
 
 def _chosen(title: str, now: Any, *, options: Mapping[str, tuple[str, Any]], about: str = "") -> tuple[Input, dict[str, Any]]:
@@ -141,7 +141,7 @@ def _offers(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
         # A list of machines is not asked for it, but this form can give it clusters.
         offers.insert(0, ("everywhere: {cluster.service: WSFC}", ""))
     for written, why in offers:
-        for key, name, value in ((key, *one) for key, table in _read(written).items() for one in table.items()):
+        for key, name, value in ((key, *pair) for key, table in _read(written).items() for pair in table.items()):
             now = (mapping.get(key) or {}).get(name)
             if key == "everywhere":
                 title, about = _EVERYWHERE.get(name, (sentence(label(name)), f"Such as {value}."))
@@ -156,8 +156,8 @@ def _offers(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
 def _names(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
     """Yield the mapping's own names, after those that only a newer export has."""
     new, own = (
-        {(table, name): meant for table, names in (one.get("names") or {}).items() for name, meant in (names or {}).items()}
-        for one in (_read(proposed), mapping)
+        {(table, name): meant for table, names in (source.get("names") or {}).items() for name, meant in (names or {}).items()}
+        for source in (_read(proposed), mapping)
     )
     for (table, name), meant in (dict.fromkeys(new, "") | own).items():
         if isinstance(meant, str):
@@ -177,7 +177,7 @@ def _columns(mapping: Mapping[str, Any], columns: Mapping[str, list[str]]) -> It
             now = {"names": now["names"]} if "names" in now else now.get("field", now)
         elsewhere = "From a second sheet." if name.startswith(joined_sheet) else "The export has no such column."
         about = " · ".join(columns[name]) or "empty" if name in columns else elsewhere
-        own = {one: fields[one] for one in _fields_for(str(name), now, fields) if one not in options}
+        own = {field: fields[field] for field in _fields_for(str(name), now, fields) if field not in options}
         own |= {topic: (f"uses: {label(topic)}", topic) for topic in _topics_for(str(name), now)}
         field, puts = _chosen(str(name), now, options=options | own, about=about)
         yield Setting(input=field, part="used" if name in used else "unused", keys=("columns", name), puts=puts)
@@ -192,7 +192,7 @@ def _another(columns: Mapping[str, list[str]]) -> Iterator[Setting]:
 
 
 def _fields() -> dict[str, tuple[str, Any]]:
-    return {name: (f"{name.partition('.')[0]}: {label(name)}", name) for name, one in FIELDS.items() if one.listing in (None, "nodes")}
+    return {name: (f"{name.partition('.')[0]}: {label(name)}", name) for name, field in FIELDS.items() if field.listing in (None, "nodes")}
 
 
 def _fields_for(column: str, now: object, fields: Mapping[str, Any]) -> list[str]:
@@ -216,7 +216,7 @@ def _topics_for(column: str, now: object) -> list[str]:
 def _fit(mapping: dict[str, Any], fleet: Fleet) -> None:
     """Add what follows from the choices: the name of the list of clusters, and that a cluster's row speaks of all its nodes."""
     if "clusters" in mapping and "clusters" in fleet.files:
-        columns = {key: one for key, one in mapping["clusters"].items() if key != "file"}
+        columns = {key: cluster for key, cluster in mapping["clusters"].items() if key != "file"}
         mapping["clusters"] = columns and {"file": _Quoted(fleet.files["clusters"][0]), **columns}
     for name, rule in (mapping.get("columns") or {}).items():
         whole = {"field": rule} if isinstance(rule, str) else rule
@@ -245,21 +245,21 @@ def _follow_key(mapping: dict[str, Any], before: Mapping[str, Any]) -> None:
 
 def mended(fleet: Fleet, entered: Mapping[str, Any]) -> str:
     """Return the mapping with what was changed in the form."""
-    changed = [one for one in settings_of(fleet) if entered[one.input.name] != one.input.default]
+    changed = [setting for setting in settings_of(fleet) if entered[setting.input.name] != setting.input.default]
     mapping = _read(fleet.mapping)
-    for one in changed:
-        table, (*above, last), value = mapping, one.keys, entered[one.input.name]
+    for setting in changed:
+        table, (*above, last), value = mapping, setting.keys, entered[setting.input.name]
         for key in above:
             table[key] = table.get(key) or {}
             table = table[key]
-        table[last] = one.puts.get(value, value)
+        table[last] = setting.puts.get(value, value)
         if table[last] is None:
             del table[last]
-    another = mapping.pop(_ANOTHER, {})
-    if len(another) == 1:
+    extra = mapping.pop(_ANOTHER, {})
+    if len(extra) == 1:
         raise Refusal(422, "another field needs both a column and a field", "choose both, or neither")
-    if another:
-        mapping["columns"] = {**(mapping.get("columns") or {}), another["column"]: another["field"]}
+    if extra:
+        mapping["columns"] = {**(mapping.get("columns") or {}), extra["column"]: extra["field"]}
     _fit(mapping, fleet)
     _follow_key(mapping, _read(fleet.mapping))
     if mapping == _read(fleet.mapping):

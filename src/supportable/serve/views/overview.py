@@ -45,12 +45,12 @@ def chart(call: Call, chosen: Selection, *, most: int = 0, detailed: int = 0) ->
     last = min(int(shown[-1].day[:4]) if shown else 0, today.year + _YEARS_MAX)
     span = (date(max(last, today.year + 1) + 1, 1, 1) - today).days
     ends = []
-    for place, one in enumerate(shown):
-        days, these, few = (date.fromisoformat(one.day) - today).days, concerned(chosen, one), one.total <= _NAMED
+    for place, tally in enumerate(shown):
+        days, these, few = (date.fromisoformat(tally.day) - today).days, concerned(chosen, tally), tally.total <= _NAMED
         wanted = not detailed or place < detailed
         named = list(selection.systems(call.database, these, limit=_NAMED)) if wanted and few else []
         owners = selection.by_owner(call.database, these) if wanted and not few and place < _WITH_OWNERS else []
-        ends.append(End(one, days, round(min(100, max(1, 100 * days / span)), 1), named, owners))
+        ends.append(End(tally, days, round(min(100, max(1, 100 * days / span)), 1), named, owners))
     years = [
         (year, round(100 * (date(year, 1, 1) - today).days / span, 1)) for year in range(today.year + 1, max(last, today.year + 1) + 1)
     ]
@@ -59,12 +59,12 @@ def chart(call: Call, chosen: Selection, *, most: int = 0, detailed: int = 0) ->
 
 def worst_first(tallies: Sequence[Tally]) -> list[Tally]:
     """Return owners, those with most of the worst status first."""
-    return sorted(tallies, key=lambda one: [-one.statuses.get(status, 0) for status in STATUSES])
+    return sorted(tallies, key=lambda tally: [-tally.statuses.get(status, 0) for status in STATUSES])
 
 
 def problems(call: Call, chosen: Selection) -> list[Tally]:
     """Return what is wrong: first what surely ends support, which no system with a better status has; then the most frequent."""
-    return sorted(selection.by_term(call.database, chosen, PROBLEM), key=lambda one: max(map(list(STATUSES).index, one.statuses)))
+    return sorted(selection.by_term(call.database, chosen, PROBLEM), key=lambda tally: max(map(list(STATUSES).index, tally.statuses)))
 
 
 def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
@@ -95,5 +95,5 @@ def overview(call: Call) -> dict[str, Any]:
     wrong = selection.by_term(call.database, systems.selected(call, {"status": NOT_SUPPORTED}), PROBLEM)
     every = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
     # A case that nobody owns is everybody's work.
-    mine = [one for one in every if str(one.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
+    mine = [row for row in every if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
     return {**found, "problems": wrong, "cases": mine, "today": clock.today()}

@@ -57,7 +57,7 @@ def site_files(policies: Policies, today: str = "") -> dict[str, bytes]:
     every = {"tables": rows_found(policies, ""), "cycles": releases_found(policies, ""), "phrases_of": phrases_of}
     pages["index.html"] = render("policies", words="", **every, fillers=sorted(FILLERS), **shared)
     return {name: text.encode() for name, text in pages.items()} | {
-        one: static_file(one) for one in ("console.css", "search.js", "icon.svg")
+        file: static_file(file) for file in ("console.css", "search.js", "icon.svg")
     }
 
 

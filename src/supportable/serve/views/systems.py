@@ -59,8 +59,8 @@ def _choices(call: Call, asked: Mapping[str, str], fleet_names: Mapping[str, str
     every = systems.selected(call, {})._replace(every_row="fleet" in asked)
     found = {kind: selection.choices(call.database, every, kind, CHOICES_MAX) for kind in ("owner", PRODUCT, END, PROBLEM)}
     ends = dict.fromkeys(("30d", "90d", "365d", *(day[:7] for day in found.pop(END)), *filter(None, [asked.get("ends")])))
-    lists = {name: {one: one for one in (*values, *filter(None, [asked.get(name)]))} for name, values in found.items()}
-    return {**lists, "status": dict(STATUSES), "ends": {one: _ends_in_words(one) for one in ends}, "fleet": dict(fleet_names)}
+    lists = {name: {value: value for value in (*values, *filter(None, [asked.get(name)]))} for name, values in found.items()}
+    return {**lists, "status": dict(STATUSES), "ends": {period: _ends_in_words(period) for period in ends}, "fleet": dict(fleet_names)}
 
 
 def _table(call: Call) -> Response:

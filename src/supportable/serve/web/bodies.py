@@ -98,11 +98,11 @@ class _Counted:
 
 def _values(items: list[tuple[str, UploadFile | str]], scratch: Path, until: ExitStack) -> dict[str, Any]:
     files: dict[str, list[Upload]] = {}
-    for name, one in items:
+    for name, value in items:
         # A field in which no file was chosen comes as a file without a name.
-        if isinstance(one, UploadFile) and one.filename:
-            files.setdefault(name, []).append(_saved(one, Path(until.enter_context(tempfile.TemporaryDirectory(dir=scratch)))))
-    return {**{name: one for name, one in items if isinstance(one, str)}, **files}
+        if isinstance(value, UploadFile) and value.filename:
+            files.setdefault(name, []).append(_saved(value, Path(until.enter_context(tempfile.TemporaryDirectory(dir=scratch)))))
+    return {**{name: value for name, value in items if isinstance(value, str)}, **files}
 
 
 def _saved(upload: UploadFile, folder: Path) -> Upload:

@@ -143,7 +143,7 @@ def address(*parts: object, **query: object) -> str:
     '/cases/a%2Fb%201?late=True'
     """
     asked = urlencode({name: value for name, value in query.items() if value})
-    return "/" + "/".join(quote(str(one), safe="") for one in parts) + (f"?{asked}" if asked else "")
+    return "/" + "/".join(quote(str(part), safe="") for part in parts) + (f"?{asked}" if asked else "")
 
 
 def download(content: str | bytes, name: str) -> Response:

@@ -47,19 +47,19 @@ class Input(NamedTuple):
 
 def worded(values: Sequence[str]) -> dict[str, str]:
     """Return choices whose values say what they mean."""
-    return {one: one.replace("-", " ") for one in values}
+    return {value: value.replace("-", " ") for value in values}
 
 
 def check_inputs(sent: Mapping[str, Any], takes: Sequence[Input], *, strict: bool) -> dict[str, Any]:
     """Return a value for each input; `strict` refuses names that are not taken."""
     found: dict[str, Any] = {}
     problems = []
-    for one in takes:
+    for field in takes:
         try:
-            found[one.name] = _value(sent.get(one.name), one)
+            found[field.name] = _value(sent.get(field.name), field)
         except UsageError as error:
-            problems.append(Problem(f"{one.label}: {error.message}", Place(f"/{one.name}"), error.hint))
-    names = [one.name for one in takes]
+            problems.append(Problem(f"{field.label}: {error.message}", Place(f"/{field.name}"), error.hint))
+    names = [field.name for field in takes]
     for name in [name[:80] for name in sent if strict and name not in names][:20]:
         near = nearest(name, names)
         hint = f"did you mean `{near}`?" if near else f"it takes {', '.join(names) or 'nothing'}"
@@ -69,35 +69,35 @@ def check_inputs(sent: Mapping[str, Any], takes: Sequence[Input], *, strict: boo
     return found
 
 
-def _value(sent: Any, one: Input) -> Any:
+def _value(sent: Any, field: Input) -> Any:
     if sent is None or (isinstance(sent, str) and not sent.strip()):
-        if one.required:
-            raise UsageError("this is missing", None, one.help or None)
-        return {"object": {}, "file": None, "files": [], "flag": False}.get(one.kind, one.default)
-    value = _KINDS[one.kind](sent, one)
-    if one.choices and value not in one.choices:
-        raise unknown_word(value, one.choices, "choice here")
+        if field.required:
+            raise UsageError("this is missing", None, field.help or None)
+        return {"object": {}, "file": None, "files": [], "flag": False}.get(field.kind, field.default)
+    value = _KINDS[field.kind](sent, field)
+    if field.choices and value not in field.choices:
+        raise unknown_word(value, field.choices, "choice here")
     return value
 
 
-def _text(sent: Any, one: Input) -> str:
-    most = one.most or (TEXT_MAX if one.kind == "text" else LINE_MAX)
+def _text(sent: Any, field: Input) -> str:
+    most = field.most or (TEXT_MAX if field.kind == "text" else LINE_MAX)
     if not isinstance(sent, str) or _NO_TEXT.search(sent):
         raise UsageError("this is not a text")
     if len(sent) > most:
         raise UsageError(f"this has {len(sent):,} characters", None, f"at most {most:,} are taken")
-    return sent.replace("\r\n", "\n") if one.kind == "text" else " ".join(sent.split())
+    return sent.replace("\r\n", "\n") if field.kind == "text" else " ".join(sent.split())
 
 
-def _day(sent: Any, one: Input) -> str:
-    day = day_typed(_text(sent, one), date.today())
+def _day(sent: Any, field: Input) -> str:
+    day = day_typed(_text(sent, field), date.today())
     if not "1970" <= day < "2200":
         raise UsageError(f"{day} is too far from today", None, "name a day between 1970 and 2199")
     return day
 
 
-def _number(sent: Any, one: Input) -> int:
-    most = one.most or 999_999_999
+def _number(sent: Any, field: Input) -> int:
+    most = field.most or 999_999_999
     if not re.fullmatch(r"[0-9]{1,9}", str(sent).strip()) or not 1 <= int(sent) <= most:
         raise UsageError(f"this is not a whole number from 1 to {most:,}")
     return int(sent)
@@ -126,23 +126,23 @@ def _check_plain(value: Any, depth: int) -> None:
         raise UsageError(f"this is nested deeper than {DEPTH_MAX} levels")
     if isinstance(value, str) and _NO_TEXT.search(value):
         raise UsageError("this has a character that no text has")
-    for one in (*value, *value.values()) if isinstance(value, dict) else value if isinstance(value, list) else ():
-        _check_plain(one, depth - 1)
+    for member in (*value, *value.values()) if isinstance(value, dict) else value if isinstance(value, list) else ():
+        _check_plain(member, depth - 1)
 
 
-def _files(sent: Any, one: Input) -> Any:
-    if not sent or not isinstance(sent, list) or not all(isinstance(each, Upload) for each in sent):
+def _files(sent: Any, field: Input) -> Any:
+    if not sent or not isinstance(sent, list) or not all(isinstance(upload, Upload) for upload in sent):
         raise UsageError("this is not a file", None, "send the file itself, as multipart/form-data: the console opens no path or address")
-    if one.kind == "file" and len(sent) > 1:
+    if field.kind == "file" and len(sent) > 1:
         raise UsageError("only one file is taken")
-    return sent[0] if one.kind == "file" else sent
+    return sent[0] if field.kind == "file" else sent
 
 
 _KINDS: dict[str, Callable[[Any, Input], Any]] = {
     "line": _text,
     "text": _text,
     "day": _day,
-    "moment": lambda sent, one: moment_typed(_text(sent, one), datetime.now().astimezone()),
+    "moment": lambda sent, field: moment_typed(_text(sent, field), datetime.now().astimezone()),
     "number": _number,
     "flag": _flag,
     "object": lambda sent, _: object_of(sent),
