@@ -1,4 +1,4 @@
-"""A real console in a process of its own, with clients for its pages and its API. Every reply of the API is held against OpenAPI.
+"""A real console in a process of its own, with clients for its pages and its API. Every reply of the API is validated against OpenAPI.
 
 `Console(folder, database=server.new_database())` runs one on PostgreSQL. With TESTS_DATABASE=postgresql all do, unless given `database=""`.
 """

@@ -14,6 +14,7 @@ import pytest
 import yaml
 
 import command_runs
+from supportable.files.installation import install_command
 
 mcp = pytest.importorskip("mcp", reason="the extra `mcp` is not installed")
 
@@ -245,8 +246,8 @@ def test_what_is_guessed_wrong_or_too_large_is_refused_with_a_way_out(call):
         ("check", {"facts": {"cluster.transport": "tcp"}}, "knet"),
         ("check", {"facts": {"uses": ["snapshots"]}}, "vm-snapshots"),
         ("check", {"facts": {"cluster": {"witness": {"domain": "a"}}}}, "cluster.witness.in_domain"),
-        ("check", {"facts": {"nodes.os": "RHEL 99"}}, "`99` is not understood"),
-        ("check", {"facts": {"workload.version": 9.1}}, "write it as a text"),
+        ("check", {"facts": {"nodes.os": "RHEL 99"}}, "`99` was not recognised"),
+        ("check", {"facts": {"workload.version": 9.1}}, "write it as a string"),
         ("check", {"facts": RHEL, "focus": ["cluster.link"]}, "did you mean `cluster.links`"),
         ("check", {"facts": RHEL, "focus": ["bitlocker"]}, "add `bitlocker` to `uses`"),
         ("check", {"facts": RHEL, "as_of": "tomorrow"}, "year-month-day"),
@@ -255,7 +256,7 @@ def test_what_is_guessed_wrong_or_too_large_is_refused_with_a_way_out(call):
         ("check", {"facts": '{"\\ud800": 1}'}, "unknown field"),
         ("check", {"facts": [1]}, "wrong type"),
         ("check", {"evidence": {"a": 1}}, "wrong type"),
-        ("check", {}, "nothing was given"),
+        ("check", {}, "no facts or evidence given"),
         ("check", {"facts": deep}, "too large"),
         ("check", {"facts": {"deployment": "x" * 40_000}}, "too large"),
         ("check", {"facts": {f"key{number}": 1 for number in range(100)}}, "fix these first"),
@@ -353,7 +354,7 @@ def test_only_this_command_needs_the_sdk(command, monkeypatch):
     monkeypatch.setattr("supportable.cli.mcp.find_spec", lambda _: None)
     done = command("mcp")
 
-    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (1, "", 1) and "pip install '.[mcp]'" in done.stderr
+    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (1, "", 1) and install_command("mcp") in done.stderr
     assert [name for name, text in sources.items() if re.search(r"(?m)^ *(from|import) mcp", text)] == ["mcp/server.py"]
     assert [(name, found) for name, text in sources.items() for found in re.findall(r"(?m)^( *)from supportable.mcp.server", text)] == [
         ("cli/mcp.py", "    ")

@@ -1,4 +1,4 @@
-"""The API of a real console. `Console` holds every reply against the OpenAPI description."""
+"""The API of a real console. `Console` validates every reply against the OpenAPI description."""
 
 import hashlib
 import io
@@ -65,7 +65,7 @@ def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(c
 
 
 def test_the_console_answers_as_the_library(console):
-    """Words and files get the library's answer, also after they were kept."""
+    """Words and files get the library's answer, also after they were saved."""
     advisor, days = Advisor(), {"as_of": DAY, "known": DAY}
 
     assert console.api.post("/judgements", json={"words": SQL}).json()["answer"] == advisor.ask(SQL, **days).plain()
@@ -147,7 +147,7 @@ def test_evidence_adds_to_what_is_known(console):
     assert console.api.get("/deployments/grows?reading=1").json()["answer"]["status"] == "not-supported"
 
 
-def test_a_waiver_counts_after_it_was_kept(console):
+def test_a_waiver_applies_after_it_was_saved(console):
     """A waiver that was uploaded lifts its finding until its end."""
     clause = console.api.get(f"/deployments/{console.keep('waived')}").json()["answer"]["findings"][0]["clause"]
     waiver = {"clause": clause, "issuer": "Red Hat", "reference": "letter 1", "approver": "K", "reason": "moving", "granted": "2026-01-01"}
@@ -158,7 +158,7 @@ def test_a_waiver_counts_after_it_was_kept(console):
 
     answers = [console.api.get("/deployments/waived", params={"as_of": day}).json()["answer"] for day in (DAY, "2027-07-01")]
     assert [clause in [finding["clause"] for finding in answer["findings"]] for answer in answers] == [False, True]
-    assert "counts until 30 June 2027" in console.pages.get("/deployments/waived/waivers").text
+    assert "valid until 30 June 2027" in console.pages.get("/deployments/waived/waivers").text
 
 
 def test_the_status_follows_the_calendar_and_keys_end(tmp_path):
@@ -180,7 +180,7 @@ def test_the_status_follows_the_calendar_and_keys_end(tmp_path):
         assert later.anybody.get("/", headers={"cookie": f"{next(iter(later.pages.cookies))}={cookie}"}).status_code == 401
 
 
-def test_an_entry_rests_on_the_case_as_it_was_seen(console):
+def test_an_entry_is_based_on_the_case_as_it_was_seen(console):
     """Without If-Match 428; of two writers one gets 412; an act out of turn is recorded with its objection."""
     case = console.open_case("two writers")
     seen, act = (
@@ -203,7 +203,7 @@ def test_an_entry_rests_on_the_case_as_it_was_seen(console):
 
 
 def test_every_kind_of_entry_is_recorded_as_the_command_reads_it(console, command):
-    """Each kind has its form and goes into the store of `supportable case`, whose seals hold; what is removed is nowhere in the data."""
+    """Each kind has a form and is stored with a valid hash chain; erased text is nowhere in the data."""
     case = console.open_case("all kinds")
     entries = {
         "ask": {"party": "customer", "text": "logs of Quetzal", "until": "tomorrow"},

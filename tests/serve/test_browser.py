@@ -123,15 +123,15 @@ def test_a_page_can_be_used_by_everybody(viewer, console, path):
     assert faults(viewer) == []
 
 
-def test_an_administrator_asks_answers_and_keeps(page):
-    """From a question over the next question to a deployment whose end is in the calendar."""
+def test_an_administrator_asks_answers_and_saves(page):
+    """From a question over the next question to a deployment whose end of support is in the calendar."""
     page.get_by_label("Is it supported?").fill(SQL)
     press(page, "Ask")
-    page.get_by_label("Or in your words").fill("a teapot")
+    page.get_by_label("Or type an answer").fill("a teapot")
     press(page, "Answer")
-    expect(page.get_by_role("alert")).to_contain_text("was not understood")
+    expect(page.get_by_role("alert")).to_contain_text("was not recognised")
     press(page, "Physical")
-    expect(page.get_by_text("You answered")).to_be_visible()
+    expect(page.get_by_text("Your answers")).to_be_visible()
     page.reload()
     headline = page.locator(".answer").inner_text()
     press(page, "Save as a deployment")
@@ -151,7 +151,7 @@ def test_an_administrator_goes_from_a_rule_to_a_verdict(page):
     expect(page.locator(".answer")).to_contain_text("Limited support by Microsoft: The witness server does not run Windows")
 
 
-def test_an_administrator_brings_files_and_mends(page, request):
+def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
     """Files give the answer and what was not read; an edit changes the answer, and other facts keep their file and line."""
     press(page, "Add a cluster", "link")
     page.get_by_label("Files").set_input_files([EXAMPLES / "file-server" / "today.yaml", EXAMPLES / "README.md"])
@@ -164,11 +164,13 @@ def test_an_administrator_brings_files_and_mends(page, request):
     press(page, "Save and check")
     expect(page.locator(".answer")).to_contain_text("Supported by Red Hat")
     asked = page.locator(".next h2").inner_text()
-    press(page, "Nobody knows")
+    press(page, "Don't know")
     expect(page.get_by_role("heading", name=asked)).to_have_count(0)
 
-    page.get_by_role("link", name="1 file read, 1 not").click()
-    expect(page.get_by_role("main")).to_contain_text(re.compile(r"edited.yaml:\d.*RHEL 9.*?today.yaml:4.*README.md: no reader", re.S))
+    page.get_by_role("link", name="1 file read, 1 skipped").click()
+    expect(page.get_by_role("main")).to_contain_text(
+        re.compile(r"edited.yaml:\d.*RHEL 9.*?today.yaml:4.*README.md: the file format was not recognised", re.S)
+    )
 
     row = page.locator(".fact").filter(has_text=re.compile(r"^Fencing\s*yes"))
     row.get_by_text("change").click()
@@ -182,9 +184,9 @@ def test_a_support_engineer_follows_the_case(page, console, request):
     """The form that the page offers leads from the opening to the referral without an objection, and the packet is saved."""
     kept = console.keep(f"customer, {request.node.callspec.id}", MAIL)
     press(page, "Cases", "link")
-    page.get_by_label("About which deployment").select_option(kept)
-    press(page, "Go on")
-    page.get_by_label("What does not work").fill("The store stays offline")
+    page.get_by_label("Affected deployment").select_option(kept)
+    press(page, "Continue")
+    page.get_by_label("Issue summary").fill("The store stays offline")
     page.get_by_label("Is the issue related").select_option("yes")
     page.get_by_text("Owner, date and document").click()
     page.get_by_label("Check as of").fill("2009-06-30")
@@ -193,7 +195,7 @@ def test_a_support_engineer_follows_the_case(page, console, request):
     page.get_by_label("Did it help?").select_option(label="no")
     press(page, "Record it")
     page.get_by_label("Cause", exact=True).select_option("suspected")
-    page.get_by_label("What points to it").fill("a dump")
+    page.get_by_label("Supporting evidence").fill("a dump")
     for recorded in ("a dump", "request removal", "decline to remove", "refer the customer"):
         press(page, "Record it")
         expect(page.get_by_role("status")).to_contain_text(recorded)
@@ -205,7 +207,7 @@ def test_a_support_engineer_follows_the_case(page, console, request):
     assert zipfile.is_zipfile(saved.value.path())
 
 
-def test_the_owner_of_a_fleet_mends_the_mapping(page):
+def test_the_owner_of_a_fleet_corrects_the_mapping(page):
     """What is ticked and typed on the page counts: a retired cluster goes, and an own name gets its life cycle."""
     press(page, "Fleets", "link")
     page.get_by_label("Export").set_input_files(EXAMPLES / "fleet" / "inventory.csv")

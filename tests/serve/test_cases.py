@@ -88,7 +88,7 @@ def test_each_component_has_its_own_entries_and_letter(console):
 
     states = {name: console.api.get(path, params={"component": name}).json()["case"]["state"]["removal"] for name in ("Acme", "Nutanix")}
     assert states == {"Acme": "requested", "Nutanix": "none"}
-    assert "Microsoft may require that the issue is reproduced without Nutanix AHV." in words(
+    assert "Microsoft may require that the issue be reproduced without Nutanix AHV." in words(
         console.pages.get(f"{path}?component=nutanix")
     )
     assert "you made the removal of <b>Shield a condition" in words(console.pages.get(f"{path}/letter"))
@@ -98,7 +98,7 @@ def test_each_component_has_its_own_entries_and_letter(console):
         assert saved.content == by_api.content and saved.headers["content-type"].startswith(media)
     assert message_from_bytes(saved.content, policy=policy.default)["Subject"].endswith("without Nutanix AHV")
     assert console.api.get(f"{path}/letter", params={"kind": "removal", "component": "nutanix", "format": "eml"}).status_code == 409
-    assert "is not one mail address" in console.pages.get(f"{path}/letter", params={"to": "a@b\r\nBcc: c@d"}).text
+    assert "is not a single email address" in console.pages.get(f"{path}/letter", params={"to": "a@b\r\nBcc: c@d"}).text
     assert console.api.get(f"{path}/next", params={"component": "nobody"}).status_code == 422
 
 

@@ -1,4 +1,4 @@
-"""Facts are corrected, questions answered and both undone where they stand; uploads are named and recognised."""
+"""Correcting facts, answering questions and undoing both in place; naming uploads and detecting duplicates."""
 
 import html
 import re
@@ -56,7 +56,7 @@ def test_every_field_can_be_stated_shown_taken_back_and_undone():
 
 
 def test_every_fact_that_a_finding_reads_is_listed_and_every_assumption_has_a_form():
-    """Also a release that only a file of no named node tells."""
+    """This includes a release that comes only from a file that names no node."""
     advisor, days = Advisor(), {"as_of": DAY, "known": DAY}
     loose = read_files([("a.yaml", b"nodes: [{name: a}, {name: b}]"), ("os-release", b'NAME="SLES"\nID="sles"\nVERSION_ID="15.6"\n')])
     for advice in (advisor.ask(SQL, **days), advisor.check(read_files(MAIL), **days), advisor.check(loose, **days)):
@@ -134,7 +134,7 @@ def test_a_second_upload_is_offered_to_the_first_and_a_waiver_has_a_form(console
     clause = re.search(r'waivers\?clause=([\w.-]+)">Request a waiver', page)[1]
     form = {"clause": clause, "reference": "letter 1", "approver": "K", "reason": "moving", "granted": "2026-01-01"}
     assert console.pages.post(f"/deployments/{first}/waivers/new", data={**form, "until": "2025-01-01"}).status_code == 422
-    assert "counts until 30 June 2027" in console.pages.post(f"/deployments/{first}/waivers/new", data={**form, "until": "2027-06-30"}).text
+    assert "valid until 30 June 2027" in console.pages.post(f"/deployments/{first}/waivers/new", data={**form, "until": "2027-06-30"}).text
     assert clause not in [finding["clause"] for finding in console.api.get(f"/deployments/{first}").json()["answer"]["findings"]]
 
 
@@ -152,7 +152,7 @@ def test_a_fact_of_a_question_is_changed_in_its_address_and_undone(console):
 
 
 def test_the_forms_of_a_case_offer_what_fits_it(console):
-    """The acts of one party, the colleagues by name, and the stage at which the case stands."""
+    """The actions of one party, the colleagues by name, and the current stage of the case."""
     case = console.open_case("forms")
     console.enter(case, kind="act", party="support-provider", act="refer-to-cluster-vendor")
     console.enter(case, kind="owner", owner="Kim")
@@ -167,7 +167,7 @@ def test_the_forms_of_a_case_offer_what_fits_it(console):
 
     assert acts[0] == "engage-vendor" and "request-removal" not in acts
     assert options("owner", kind="owner") == ["Eva", "Kim"] and options("owner", kind="owner", unlisted="true") is None
-    assert "This case stands at: <b>referred to the vendor</b>" in courses.text
+    assert "Current stage: <b>referred to the vendor</b>" in courses.text
 
 
 def test_the_examples_of_the_api_fit_their_schemas_and_are_accepted(console):
@@ -195,6 +195,6 @@ def test_the_examples_of_the_api_fit_their_schemas_and_are_accepted(console):
         assert fits(body["schema"], {}) == sent[0].is_success, name
     assert fits({"$ref": "#/components/schemas/Mapping"}, yaml.safe_load(mapping))
     assert (
-        "`disk` was not understood" in console.api.post("/deployments/example/readings", json={"pasted": "cluster: {witness: disk}"}).text
+        "`disk` was not recognised" in console.api.post("/deployments/example/readings", json={"pasted": "cluster: {witness: disk}"}).text
     )
     assert "nodes[].os.release" in console.pages.get("/api-reference", params={"schema": "Facts"}).text

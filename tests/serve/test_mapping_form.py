@@ -16,7 +16,7 @@ def fill(console, fleet, entered):
     page = html.unescape(console.pages.get(f"/fleets/{fleet}/mapping").text)
     sent = dict(re.findall(r'name="(state|m\d+)"[^>]* value="([^"]*)"', page))
     for label, value in entered.items():
-        name, rest = re.search(rf'(?s)<label for="mend-(m\d+)">{label}(.*?)</div>', page).groups()
+        name, rest = re.search(rf'(?s)<label for="mapping-(m\d+)">{label}(.*?)</div>', page).groups()
         sent[name] = re.search(rf'<option value="([^"]*)"[^>]*>{value}<', rest)[1] if "<select" in rest else value
     assert console.pages.post(f"/fleets/{fleet}/mapping", data=sent, follow_redirects=False).status_code == 303
     return console.ready(f"/fleets/{fleet}/answers.csv").raise_for_status().text.splitlines()[1:]
@@ -47,12 +47,12 @@ def test_a_newer_export_brings_its_names_and_the_rest_of_the_mapping_stays(conso
     console.api.post("/fleets", files={"export": ("ours.csv", INVENTORY)})
     console.api.patch("/fleets/ours", files={"export": ("ours.csv", INVENTORY.replace(b"SQL Server 2019 Enterprise", b"Ledger"))})
 
-    rows = fill(console, "ours", {"“Ledger” is": "SQL Server 2016 SP3", "Support bought for applications": "none"})
+    rows = fill(console, "ours", {"“Ledger” is": "SQL Server 2016 SP3", "Extended support for applications": "none"})
 
     assert len(rows) == 5 and re.search("not-supported.*SQL Server 2016", next(row for row in rows if "sql-a" in row))
 
 
-def test_a_row_a_cluster_speaks_of_all_its_nodes(console):
+def test_a_row_per_cluster_applies_to_all_its_nodes(console):
     """A column that is chosen as the operating system counts where one row is a whole cluster."""
     mapping = "mapping: m\nrows: deployment\nkey: A\ncolumns: {C: {names: cluster-services}}\n"
     console.api.post("/fleets", data={"mapping": mapping}, files={"export": ("whole.csv", "A,B,C\nx,Windows Server 2008 R2,WSFC\n")})
@@ -70,5 +70,5 @@ def test_the_page_previews_the_clusters_and_lists_all_fields_once(console):
     page = console.pages.get("/fleets/pairs/mapping").text
 
     assert sorted(row.split(",")[0].strip('"') for row in rows) == ["P", "c"] and "not-supported" in rows[0]
-    assert "1 cluster of 2 rows; 1 row without one" in page and "a, b" in page
+    assert "1 cluster of 2 rows; 1 row without a cluster" in page and "a, b" in page
     assert page.count('value="cluster.scsi_bus_sharing"') == 1

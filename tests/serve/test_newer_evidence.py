@@ -35,14 +35,14 @@ def test_one_machine_takes_the_place_of_one_node_of_a_question(console):
     assert (first["answer"]["status"], second["answer"]["status"]) == ("not-supported", "supported")
 
 
-def test_no_node_is_made_up_overwritten_or_dropped_in_silence(console):
+def test_no_node_is_made_up_overwritten_or_silently_dropped(console):
     """Output without a name needs one, and a list without a known node needs a confirmation."""
     path, shown = f"/deployments/{console.keep('two', [('a.yaml', MENDED)])}", 'ID="rhel"\nVERSION_ID="7.9"\n'
     alone = {"facts": {"nodes": [{"name": "fs2"}]}}
 
     assert add(console, path, pasted=shown)["status"] == 422
     assert systems(add(console, path, pasted=shown, machine="fs1")) == {"fs1": "rhel-7", "fs2": "rhel-9"}
-    assert "not among them: fs1" in add(console, path, **alone)["detail"]
+    assert "does not include: fs1" in add(console, path, **alone)["detail"]
     assert systems(add(console, path, **alone, fewer_nodes=True)) == {"fs2": "rhel-9"}
 
 
@@ -76,7 +76,7 @@ def test_one_node_does_not_speak_for_the_release_on_another(console):
     "told", [{"words": "SQL Server 2022 on Windows Server 2022 with Frobnicator cluster"}, {"pasted": "cluster: {service: Pacemaker}\n"}]
 )
 def test_an_edit_without_a_change_changes_nothing(console, told):
-    """Facts, status and what was not understood stay; a second edit of the old state is refused and shows the new one."""
+    """Facts, status and unrecognised words stay; a second edit of the old state is refused and shows the new one."""
     path = keep(console, **told)
     before = console.api.get(path).json()
     written = html.unescape(re.search(r"(?s)<textarea.*?>(.*)</textarea>", console.pages.get(f"{path}/edit").text)[1])
@@ -86,14 +86,14 @@ def test_an_edit_without_a_change_changes_nothing(console, told):
     console.api.post(f"{path}/readings", json={"answers": {"cluster.fencing_devices": 1}})
     stale = console.pages.post(f"{path}/edit", data={"written": f"{written}\nhardware: {{model: x}}\n", "reading": 1})
 
-    assert saved.is_success and after["reading"] == 1 and stale.status_code == 412 and "As it is now" in stale.text
+    assert saved.is_success and after["reading"] == 1 and stale.status_code == 412 and "Current version" in stale.text
     assert after["facts"] == before["facts"] and after["answer"]["not_understood"] == before["answer"]["not_understood"]
     assert after["answer"]["status"] == before["answer"]["status"] != "supported"
 
 
 @pytest.mark.parametrize("words", ["Hyper-V on Windows Server 2022, Storage Spaces Direct over Zorp", "RHEL 9 Pacemaker with Frobnicator"])
-def test_what_goes_by_facts_alone_does_not_pass_over_words(console, words):
-    """A kept question keeps its status, and no plan, timeline or case calls it supported by leaving its words out."""
+def test_features_that_use_only_facts_do_not_ignore_unrecognised_words(console, words):
+    """A saved question keeps its status, and no plan, timeline or case calls it supported by leaving its words out."""
     path = keep(console, words=words)
     asked, kept = console.api.post("/judgements", json={"words": words}).json(), console.api.get(path).json()
 

@@ -32,7 +32,7 @@ def test_nothing_is_shown_without_a_key(console):
 
 
 def test_a_token_can_do_what_it_may_until_it_is_revoked(console):
-    """No token but `write` changes anything, only `calendar` may stand in an address, and none is without an end or kept as it is."""
+    """No token but `write` changes anything, only `calendar` may stand in an address, and every token expires and is stored hashed."""
     tokens = {may: console.token(may) for may in ("read", "judge", "calendar")}
 
     def status(may, method, path):
@@ -145,8 +145,8 @@ def test_no_request_names_a_file_that_the_server_opens(console, tmp_path):
     assert console.anybody.get("/static/..%2Fframe.py").status_code == 404
 
 
-def test_secrets_of_evidence_are_not_kept(console):
-    """Of a file only facts are kept: its password is nowhere in the data."""
+def test_secrets_of_evidence_are_not_stored(console):
+    """Only the facts of a file are stored: its password is nowhere in the data."""
     shown = b"node 1: a\nnode 2: b\nprimitive f stonith:fence_ipmilan \\\n\tparams passwd=Sesame123\n"
     shown += b"property cib-bootstrap-options: \\\n\tstonith-enabled=true\n"
     console.keep("secret", [("crm.txt", shown)])

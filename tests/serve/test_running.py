@@ -1,4 +1,4 @@
-"""Running a console: the commands of docs/console.md, backups, the unit and the container file."""
+"""Running a console: the commands in its docs, backups, the unit and the container file."""
 
 import io
 import json
@@ -19,7 +19,7 @@ from running_console import Console
 from supportable.cli.commands import every_command, spelled_out
 from supportable.cli.terminal import parser_of
 
-PAGE = ROOT / "docs" / "console.md"
+PAGE, API_PAGE = ROOT / "docs" / "console-operation.md", ROOT / "docs" / "api.md"
 
 
 def start_options(words):
@@ -31,7 +31,7 @@ def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_pa
     program("curl")
     paths = ("/deployments/file-server", "/deployments/file-server/readings", "/cases/file-server-1", "/fleets/inventory")
     with Console(tmp_path / "supportable", day="", database="") as console:
-        script = dict(blocks(PAGE))["bash"].replace("http://127.0.0.1:8910", console.origin)
+        script = dict(blocks(API_PAGE))["bash"].replace("http://127.0.0.1:8910", console.origin)
         environment = {"XDG_DATA_HOME": str(tmp_path), "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
         done = subprocess.run(["bash", "-ec", script], cwd=ROOT, env=environment, capture_output=True, text=True)
         assert done.returncode == 0, done.stdout[-500:] + done.stderr
@@ -83,11 +83,11 @@ def test_a_start_that_cannot_work_says_why(console, process, tmp_path):
     port = console.origin.rpartition(":")[2]
 
     assert "is running on" in process("serve", "--port", "0", "--data", console.folder).stderr
-    assert f"port {port} cannot be used: address already in use" in process("serve", "--port", port, "--data", tmp_path).stderr
+    assert f"port {port} of 127.0.0.1 cannot be used: address already in use" in process("serve", "--port", port, "--data", tmp_path).stderr
 
 
 def test_systemd_accepts_the_unit(command, tmp_path):
-    """`systemd-analyze verify` has no word about it, and its command is one that starts the console, whatever the folder is called."""
+    """`systemd-analyze verify` reports nothing about it, and its command is one that starts the console, whatever the folder is called."""
     unit = tmp_path / "supportable.service"
     unit.write_text(command("serve", "unit", "--data", tmp_path / "my 100% data").stdout)
 

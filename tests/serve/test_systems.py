@@ -116,4 +116,4 @@ def test_a_wrong_filter_is_refused_with_a_hint(console, systems):
     wrong = [{"ends": "January"}, {"ends": "2027-13"}, {"status": "fine"}, {"after": "x"}, {"after": "WzEsMiwzXQ=="}, {"colour": "red"}]
 
     assert {console.api.get("/systems", params=query).status_code for query in wrong} == {422}
-    assert "No system fits" in page_of(console, "/systems?ends=2027-02-31&name=%25&fleet=none")
+    assert "No system matches" in page_of(console, "/systems?ends=2027-02-31&name=%25&fleet=none")

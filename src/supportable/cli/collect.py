@@ -35,7 +35,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "-o", "--output", metavar="PLACE", help="the bundle: a new .tar.gz or .zip, or FOLDER/ (default: supportable-HOST-TIME.tar.gz here)"
     )
-    parser.add_argument("--list", action="store_true", help="only show what would be run and read, and what for")
+    parser.add_argument("--list", action="store_true", help="only show what would be run and read, and why")
     parser.add_argument("--windows", action="store_true", help="print the PowerShell script that does the same on Windows")
     parser.add_argument(
         "--login", action="store_true", help="also query the databases on this machine, with the credentials that your own client has"
@@ -45,7 +45,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
         metavar="PRODUCT",
         help="print the few commands to run by hand for a product, with `--windows` those for Windows; `--script list` names the products",
     )
-    parser.add_argument("--time-limit", metavar="SECONDS", help="no command may take longer than this (default: see `--list`)")
+    parser.add_argument("--time-limit", metavar="SECONDS", help="the time limit for each command (default: see `--list`)")
     parser.add_argument("--send", metavar="URL", help="send the bundle to this team server; it is saved only with `-o`")
     parser.add_argument(
         "--token-file", metavar="FILE", help="the token for `--send` (default: the variable SUPPORTABLE_TOKEN, or /etc/supportable/token)"
@@ -60,7 +60,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(options: argparse.Namespace) -> int:
-    """Collect on this machine, or print what collects."""
+    """Collect on this machine, or print a script that does."""
     one_of(options.format, ("text", "json"), "format")
     limit_s = _limit(options.time_limit)
     _check_sending(options)
@@ -73,19 +73,17 @@ def run(options: argparse.Namespace) -> int:
         print_report(script(options.script, windows=options.windows, width=width()))
         return MET
     if options.windows and options.login:
-        raise UsageError("the script for Windows has its own option for that", None, "run it as `collect.ps1 -Login`")
+        raise UsageError("`--login` cannot be used with `--windows`", None, "run the script as `collect.ps1 -Login`")
     if options.windows or (sys.platform == "win32" and not options.list):
         if options.output:
-            raise UsageError(
-                "on Windows nothing is collected by this command", None, "it prints a PowerShell script: write `> collect.ps1`"
-            )
+            raise UsageError("on Windows this command does not collect", None, "it prints a PowerShell script: write `> collect.ps1`")
         print_report(collect.windows_script())
         return MET
     if options.list:
         print_report(collect.table(options.format, width()))
         return MET
     if not sys.platform.startswith("linux"):
-        raise UsageError(f"nothing is known about collecting on `{sys.platform}`", None, "run it on a Linux node, or print `--windows`")
+        raise UsageError(f"collecting is not supported on `{sys.platform}`", None, "run it on a Linux node, or use `--windows`")
     return _collect(options, limit_s)
 
 

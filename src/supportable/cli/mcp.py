@@ -14,7 +14,7 @@ from supportable.files.installation import install_command
 
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="judge by this pack too (repeatable)")
+    parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also load this pack (repeatable)")
 
 
 def run(options: argparse.Namespace) -> int:

@@ -44,11 +44,11 @@ def commands() -> Mapping[str, Command]:
     """Return the commands of `serve`."""
     return {
         "start": Command("start the console; `supportable serve` alone does the same", _start_arguments, _start),
-        "link": Command("print a new link that signs in once", _person_arguments, _link),
+        "link": Command("print a new single-use sign-in link", _person_arguments, _link),
         "token": Command("print a new token for the API, a node, Prometheus or an assistant", _token_arguments, _token),
         "notify-test": NOTIFY_TEST,
         **data_commands(),
-        "site": Command("write the pages of the policies as a static site", _site_arguments, _site),
+        "site": Command("write the policy pages as a static site", _site_arguments, _site),
         "unit": Command("print a systemd unit that runs the console for your user", _unit_arguments, _unit, machine=True),
     }
 
@@ -98,7 +98,7 @@ def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve"
 
 def _port(options: argparse.Namespace) -> int:
     if not 0 <= options.port <= 65535:
-        raise UsageError(f"{options.port} is not a port", None, "give a number up to 65535")
+        raise UsageError(f"{options.port} is not a port", None, "specify a number from 0 to 65535")
     return int(options.port)
 
 
@@ -190,7 +190,7 @@ def _token(options: argparse.Namespace) -> int:
 
     one_of(options.may, tuple(TOKEN_RIGHTS), "right")
     if (options.may == "send") != bool(options.deployment):
-        raise UsageError("`--may send` and `--deployment` go together", None, "give both, or neither")
+        raise UsageError("`--may send` and `--deployment` must be used together", None, "specify both, or neither")
     scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
     if len(scope["deployment"]) > 120 or len(scope["owner"]) > 200:
         raise UsageError("the name is too long", None, "a deployment has up to 120 characters, an owner up to 200")
@@ -207,7 +207,7 @@ def _token(options: argparse.Namespace) -> int:
 
 
 def _site_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("folder", metavar="FOLDER", help="where to write it")
+    parser.add_argument("folder", metavar="FOLDER", help="the output folder")
     parser.add_argument("--force", action="store_true", help="replace existing files")
     parser.add_argument("--as-of", metavar="DATE", help="colour the life cycles as of this date (default: today)")
     _pack_argument(parser)
@@ -223,13 +223,13 @@ def _site(options: argparse.Namespace) -> int:
 
     folder = Path(options.folder)
     if options.as_of and not is_day(options.as_of):
-        raise UsageError(f"`{options.as_of}` is not a date", None, "write year-month-day, for example 2026-01-31")
+        raise UsageError(f"`{options.as_of}` is not a date", None, "use YYYY-MM-DD, for example 2026-01-31")
     policies = policies_of(whole_packs(packs_of(options), ()))
     files = [(folder / name, data) for name, data in site_files(policies, options.as_of or "").items()]
     folder.mkdir(parents=True, exist_ok=True)
     save_files(files, options.force)
     for path, _ in files:
-        path.chmod(0o644)  # a web server is to read them
+        path.chmod(0o644)  # a web server must be able to read them
     print_report(f"{folder}: {counted(len(files), 'file')}; open {folder / 'index.html'}\n")
     return MET
 

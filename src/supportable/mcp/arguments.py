@@ -1,4 +1,4 @@
-"""What an assistant sends as `facts` and `evidence` -> what `Advisor.check` takes. Evidence is text and never a path."""
+"""Converts an assistant's `facts` and `evidence` into the input of `Advisor.check`. Evidence is always text, never a path."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ from supportable.search.scope import SCOPE_FIELDS
 FACTS_MAX, EVIDENCE_MAX, FILES_MAX, ITEMS_MAX, DEPTH_MAX = 32_000, 1_000_000, 50, 128, 8
 NAME = "my cluster"
 UNREAD = "facts"
-"""The place of words that gave no fact."""
+"""The location reported for unrecognised words."""
 _QUOTED = re.compile(r"`([^`]*)`")
 _PROGRAM = re.compile(r"[A-Za-z][\w-]* ")
 
 
 def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str] | None = None) -> Reading:
-    """Return facts and evidence as one deployment. A key `nodes.FIELD` holds for every node, and `nodes` may be their number."""
+    """Return facts and evidence as one deployment. A key `nodes.FIELD` applies to every node, and `nodes` may be a count."""
     if not facts and not evidence:
-        raise UsageError("nothing was given to judge", None, "pass `facts`; `supportable facts --fields` finds their names")
+        raise UsageError("no facts or evidence given", None, "pass `facts`; `supportable facts --fields` finds their names")
     facts = _checked(facts or {})
     of_nodes = {key: value for key, value in facts.items() if key.startswith("nodes.") or (key == "nodes" and str(value).isdecimal())}
     tree = _nested({key: value for key, value in facts.items() if key not in of_nodes})
@@ -39,12 +39,12 @@ def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str
     deployment = with_answers(reading.deployment, of_nodes)
     for name, listing in deployment.listings.items():
         if len(listing.items) > ITEMS_MAX:
-            raise UsageError(f"`{name}` has {len(listing.items)} items", None, f"one call takes one cluster, with up to {ITEMS_MAX}")
+            raise UsageError(f"`{name}` has {len(listing.items)} items", None, f"one call checks one cluster, with up to {ITEMS_MAX}")
     return reading._replace(deployment=deployment)
 
 
 def _read(stated: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
-    """Read evidence. What is said about the rest of it quotes none of it: a command line may hold a password."""
+    """Read evidence. Messages about unread parts never quote them, because a command line may contain a password."""
 
     def unquoted(text: str) -> str:
         return _QUOTED.sub(lambda found: hidden(found[1]), text)
@@ -83,7 +83,7 @@ def _nested(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _refuse_guesses(deployment: Deployment) -> None:
-    """Refuse words that gave no fact. A person's file may keep them; an assistant can try again."""
+    """Reject unrecognised words. A user's file may contain them, but an assistant can try again."""
     unread = [] if other_systems(deployment) else [words for words in deployment.words if not words.fields]
     # A name without its release is no guess: the answer asks which.
     unread = [words for words in unread if not understand(words.words).questions]
@@ -91,8 +91,8 @@ def _refuse_guesses(deployment: Deployment) -> None:
     problems = []
     for words in unread:
         near = nearest(words.words, names)
-        hint = words.text or (f"did you mean `{near}`?" if near else "no policy here names it: leave it out, or write `other`")
-        problems.append(Problem(f"`{words.words}` is not understood", Place(UNREAD), hint))
+        hint = words.text or (f"did you mean `{near}`?" if near else "no policy mentions it: leave it out, or write `other`")
+        problems.append(Problem(f"`{words.words}` was not recognised", Place(UNREAD), hint))
     if problems:
         raise DeploymentFileError(dict.fromkeys(problems))
 
@@ -100,6 +100,6 @@ def _refuse_guesses(deployment: Deployment) -> None:
 def _files(evidence: str | Mapping[str, str]) -> list[tuple[str, bytes]]:
     texts = {"pasted": evidence} if isinstance(evidence, str) else evidence
     if len(texts) > FILES_MAX or sum(map(len, texts.values())) > EVIDENCE_MAX or any(len(name) > 200 for name in texts):
-        hint = f"send at most {FILES_MAX} texts under short names, {EVIDENCE_MAX} characters in all"
+        hint = f"send at most {FILES_MAX} texts under short names, {EVIDENCE_MAX} characters in total"
         raise UsageError("`evidence` is too large", None, hint)
     return [(name, text.encode(errors="replace")) for name, text in texts.items()]

@@ -13,7 +13,7 @@ from typing import Any
 Reply = dict[str, Any]
 
 ROOM = 3_800
-"""The bytes of both copies, which leaves the protocol's envelope its part of 4 KB."""
+"""The size limit for both copies in bytes. The rest of 4 KB is left for the protocol's envelope."""
 TEXT_MAX = 900
 FULL = "pass full: true"
 
@@ -32,7 +32,7 @@ def as_text(reply: object) -> str:
 
 
 def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
-    """Return plain values without empty members, with tools in place of commands, and with overlong texts cut.
+    """Return plain values without empty members, with tool names in place of commands, and with long strings truncated.
 
     >>> tidied({"hint": "All fields: `supportable facts --fields`", "fix": None, "met": False, "rows": ()})
     {'hint': 'All fields: `find_fields`', 'met': False}
@@ -44,7 +44,7 @@ def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
     if not isinstance(value, str):
         return value
     if not value.isascii():
-        # JSON can spell half a character, which UTF-8 cannot.
+        # JSON can encode an unpaired surrogate, but UTF-8 cannot.
         value = value.encode(errors="replace").decode()
     if "`" in value:
         value = _COMMAND.sub(lambda found: f"`{_TOOLS.get(found[1], 'check')}`", value)
@@ -53,9 +53,9 @@ def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
 
 
 def fitted(reply: Reply, *, first: Collection[str] = (), room: int | None = ROOM, how: str = FULL) -> Reply:
-    """Return a tidied reply whose lists are cut to the room; `more` then counts what was left out, and says `how` to get it.
+    """Return a tidied reply with its lists truncated to fit `room`. `more` counts the omitted items, and says `how` to get them.
 
-    Each list gets one item, then the lists named `first` get all theirs, then the others take turns.
+    Each list gets one item, then the lists in `first` get all of theirs, then the others take turns.
 
     >>> fitted({"rows": ["a" * 50] * 4}, room=400)["more"]
     {'rows': 2, 'how': 'pass full: true'}

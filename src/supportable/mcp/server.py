@@ -24,7 +24,7 @@ from supportable.mcp.tools import Tools
 
 _READ_ONLY = ToolAnnotations(read_only_hint=True, destructive_hint=False, idempotent_hint=True, open_world_hint=False)
 _EXPECTED = {
-    "type": "has the wrong type; it takes {}",
+    "type": "has the wrong type; expected {}",
     "minLength": "is empty",
     "minItems": "is empty",
     "maxLength": "is longer than {} characters",
@@ -71,7 +71,7 @@ class Server(MCPServer[None]):
         return self._listed | {name: _tool(name, entry) for name, (entry, _) in (_MORE.get() or {}).items()}
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> CallToolResult:  # noqa: ARG002
-        """Run a tool beside the protocol's loop, which goes on answering."""
+        """Run a tool in a worker thread, so that the protocol's event loop stays responsive."""
         reply, is_error = await anyio.to_thread.run_sync(self._reply, name, arguments, limiter=self._worker)
         return CallToolResult(content=[TextContent(type="text", text=as_text(reply))], structured_content=reply, is_error=is_error)
 

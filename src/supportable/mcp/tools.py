@@ -1,4 +1,4 @@
-"""The tools: arguments -> one call of the library -> a short reply. `tools.yaml` describes them to the assistant."""
+"""The MCP tools. Each makes one library call and returns a short reply. `tools.yaml` describes them to the assistant."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ from supportable.reference.coverage import Subject
 from supportable.reference.versions import VersionRule
 
 RULES, FIELDS, VALUES, ROWS, PLACES = 8, 12, 8, 4, 2
-"""So many are shown at most, unless more are asked for."""
+"""How many items are shown, unless more are requested."""
 NODES_PLANNED = 64
 
 Facts = Mapping[str, Any]
 
 
 class Tools:
-    """One method a tool. Each returns plain values, or raises `SupportableError`."""
+    """One method per tool. Each returns plain values, or raises `SupportableError`."""
 
     def __init__(self, advisor: Advisor) -> None:
         self._advisor = advisor
@@ -38,11 +38,11 @@ class Tools:
     def search_rules(self, query: str, product: str = "", as_of: str | None = None, limit: int | None = None) -> Reply:
         """Return the closest rules in brief."""
         rules = self._advisor.search(query, product=product, limit=limit or RULES, as_of=as_of)
-        note = "Closest rules, not a verdict. If none fits, nothing here may cover the question." if rules else "No rule matches."
+        note = "Closest rules, not a verdict. If none applies, the policies may not cover the question." if rules else "No rule matches."
         return fitted({"note": note, "rules": [*map(_brief, rules)]}, room=None if limit else ROOM, how="pass limit")
 
     def get_rule(self, ids: str | Sequence[str], as_of: str | None = None, product: str = "", full: bool = False) -> Reply:
-        """Return rules with their sources; each has the room of a reply."""
+        """Return rules with their sources. The size limit applies to each rule separately."""
         rules = []
         for rule_id in dict.fromkeys([ids] if isinstance(ids, str) else ids):
             found = self._advisor.rule(rule_id, product=product, as_of=as_of)
@@ -90,22 +90,22 @@ class Tools:
         return fitted(reply, first=("findings", "focus_rules", "not_covered", "unread"), room=_room(full))
 
     def lookup_versions(self, product: str, release: str = "", with_: str = "", as_of: str | None = None, full: bool = False) -> Reply:
-        """Return the rows on the life cycle of a release, and on what it goes together with."""
+        """Return the life cycle and compatibility rows for a release."""
         found = self._advisor.versions(product, str(release), together_with=with_, as_of=as_of)
         lists = {
             "life_cycle": [_version_rule(rule, full=full) | {"for": ""} for rule in found.life_cycle],
             "compatibility": [_version_rule(rule, full=full) for rule in found.compatibility],
         }
         note = "Single rules, not a verdict on a system."
-        note += " No rule here names these two together." if with_ and not found.compatibility else ""
-        note += "" if found.life_cycle else " No life cycle of it is known here."
+        note += " No rule mentions this combination." if with_ and not found.compatibility else ""
+        note += "" if found.life_cycle else " Its life cycle is not known."
         return fitted({"note": note, **lists}, first=("compatibility" if with_ else "life_cycle",), room=_room(full))
 
     def plan(self, facts: Facts, as_of: str | None = None, full: bool = False) -> Reply:
         """Return the steps to full support."""
         reading = reading_of(facts)
         if len(reading.deployment.listing("nodes").items) > NODES_PLANNED:
-            raise UsageError(f"a plan is made for up to {NODES_PLANNED} nodes here", None, "name one node of each kind")
+            raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", None, "list only one node of each kind")
         said = said_of(make.plan(reading, make.Request(reasons=False), self._advisor.question(as_of)))
         reply = {
             "now": said.headline,
@@ -132,7 +132,7 @@ class Tools:
         vendor: str = "",
         full: bool = False,
     ) -> Reply:
-        """Return what each side may and must do."""
+        """Return what each party may and must do."""
         question = self._advisor.question(as_of)
         about = component_given(component or kind, kind, maker) if kind else component
         found = support_process(reading_of(facts), question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor))
@@ -144,11 +144,11 @@ class Tools:
         ]
         reply = {
             "vendor": issuer_name(found.issuer),
-            "component": found.component.name if found.component else "none is among the facts; name one with `component`",
+            "component": found.component.name if found.component else "the facts include none; specify one with `component`",
             "system": found.headline,
             "duties": duties,
             "replaced": "; ".join(dict.fromkeys(duty.note for duty in found.duties if duty.note)),
-            "note": "" if duties else "No rule here says what this vendor's support does in this case.",
+            "note": "" if duties else "No rule describes this vendor's support process for this case.",
             "other_components": [other.name for other in found.other_components],
         }
         return fitted(reply, first=("duties",), room=_room(full))
@@ -159,7 +159,7 @@ class Tools:
         if product or full:
             subjects = [f"{issuer_name(subject.issuer)}: {subject.subject} ({_extent([subject])})" for subject in found.subjects]
             read_on = max((subject.retrieved for subject in found.subjects), default="")
-            note = "" if subjects else "No rule here is written for it."
+            note = "" if subjects else "No rule covers it."
             reply = {"note": note, "releases": found.releases, "read_on": read_on, "subjects": subjects, "gaps": found.gaps}
             return fitted(reply, room=_room(full))
         issuers = dict.fromkeys(subject.issuer for subject in found.subjects)

@@ -1,5 +1,5 @@
-"""The console: pages (`views/`) and an API (`api/`) over the library, in one process on the user's own machine.
+"""The console: web pages (`views/`) and an API (`api/`) on top of the library, for one person or a team.
 
-`web/` turns a request into a `Call` and refuses what is not to be answered; `deployments`, `cases`, `fleets` and `policies` are what both
-faces do with it; `kept/` is the data folder; `work/` runs what is long or hostile in a process of its own.
+`web/` validates a request and turns it into a `Call`. `deployments`, `cases`, `fleets` and `policies` hold the logic that the pages and the
+API share. `kept/` is the storage, and `work/` runs slow tasks and parses untrusted files in separate processes.
 """

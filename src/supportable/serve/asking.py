@@ -1,4 +1,4 @@
-"""What a question takes, on a page and in the API, and the answers that came with it."""
+"""The inputs of a question, on a page and in the API, and the handling of answers to follow-up questions."""
 
 from __future__ import annotations
 
@@ -23,25 +23,25 @@ from supportable.serve.web.inputs import LINE_MAX, Input
 
 ANSWERS_MAX = 200
 WORDS = Input(
-    "words", "Your question", help="Product, release, operating system, cluster software, hypervisor: as you would say it.", most=TEXT_MAX
+    "words", "Your question", help="Product, release, operating system, cluster software, hypervisor, in your own words.", most=TEXT_MAX
 )
-RULE = Input("rule", "One rule", help="Check this rule alone: its number in `passages` of the reply to the same words, or its id.")
-SEARCH = Input("words", "Search", help="Keywords, a question, a whole post, or the number of a document.", most=TEXT_MAX)
-ANSWERS = Input("answers", "Answers", "object", help="Facts by field, as the choices of a question have them; null for “nobody knows”.")
+RULE = Input("rule", "Rule", help="Check only this rule: its id, or its number in `passages` of the response to the same question.")
+SEARCH = Input("words", "Search", help="Keywords, a question, a forum post, or a document number.", most=TEXT_MAX)
+ANSWERS = Input("answers", "Answers", "object", help="Facts by field name, as in the choices of a question; null means unknown.")
 SAID = Input("said", "Your answer")
-FIELD = Input("field", "Fact", help="The field to state or correct, such as `nodes.os.release`.")
-VALUE = Input("value", "Value", help="The value of `field` as you would say it, such as `RHEL 9.6`; `unknown` takes the fact back.")
-ITEM = Input("item", "Node", help="The node or other item that `field` is stated of; `*` for all. Default: those that lack it, else all.")
+FIELD = Input("field", "Fact", help="The field to set or correct, such as `nodes.os.release`.")
+VALUE = Input("value", "Value", help="The value of `field`, such as `RHEL 9.6`; `unknown` clears the fact.")
+ITEM = Input("item", "Node", help="The node or other item to set `field` on; `*` for all. Default: those without a value, or else all.")
 AS_OF = Input("as_of", "Check as of", "day", help="Leave it empty for today.")
 
 
 def answers_of(call: Call) -> Answers:
-    """Return the answers that were sent."""
+    """Return the validated answers of a request."""
     answers: Answers = call.given.get("answers", {})
     plain = all(isinstance(answer, str | int | None) and len(f"{name}{answer}") <= LINE_MAX for name, answer in answers.items())
     if not plain or len(answers) > ANSWERS_MAX:
         raise UsageError(
-            "these are no answers", None, f"give up to {ANSWERS_MAX} fields, each a short text, a whole number, true, false or null"
+            "invalid `answers`", None, f"send at most {ANSWERS_MAX} fields, each a short string, an integer, true, false or null"
         )
     return _bounded(answers)
 
@@ -53,7 +53,7 @@ def _bounded(answers: Answers) -> Answers:
 
 
 def question_about(field: str, deployment: Deployment) -> NextQuestion:
-    """Return the question for any field or list, also for one that is known: the usual answers first, then its other values."""
+    """Return the question for any field or list, even a known one, with the common answers first."""
     if field not in FIELDS and field not in LISTINGS:
         near = nearest(field, FIELDS)
         raise UsageError(f"`{field}` is not a field", None, f"did you mean `{near}`?" if near else "the schema `Facts` lists all fields")
@@ -61,7 +61,7 @@ def question_about(field: str, deployment: Deployment) -> NextQuestion:
     known = {name: value for name, value in {**deployment.values, **(nodes[0].values if nodes else {})}.items() if name != field}
     choices = choices_for(field, known)
     if has_options(field) and is_known(field, deployment):
-        # Options settle several facts at once; a correction is about one.
+        # An option sets several facts at once, but a correction changes only one.
         choices = (Choice("yes", {field: True}), Choice("no", {field: False})) if FIELDS[field].kind == "boolean" else ()
     if field in FIELDS:
         offered = {choice.facts.get(field) for choice in choices} | {choice.text.casefold() for choice in choices}
@@ -77,30 +77,30 @@ def question_about(field: str, deployment: Deployment) -> NextQuestion:
 
 
 def typed_answer(call: Call, advice: Advice) -> Answers:
-    """Return the facts of what somebody said about a field, or typed under the next question."""
+    """Return the facts from a value entered for a field, or from a free-text answer to the next question."""
     field, text = call.given.get("field"), call.given.get("value")
     if bool(field) != bool(text):
-        raise UsageError("`field` and `value` go together", None, "name the fact and give its value")
+        raise UsageError("`field` and `value` must be sent together", None, "specify both the fact and its value")
     if not field or not text:
         question = advice.question if call.given.get("said") else None
         return _bounded(question.read(call["said"])) if question is not None else {}
     waiting = (question for question in advice.questions if question.field == field)
     question = next(waiting, None) or question_about(field, advice.judgement.deployment)
-    # A text, a number or a date is taken as it is written; only names are looked up.
+    # Strings, numbers and dates are used as entered; only names are looked up.
     if question.choices or text.casefold() in DONT_KNOW:
         return _bounded(question.read(text))
     return _bounded({field: int(text) if question.kind == "integer" and text.isdecimal() and text.isascii() else text})
 
 
 def with_later(answers: Answers, later: Answers) -> Answers:
-    """Return answers after later ones, without those that belonged to a replaced value: the service pack of another release."""
+    """Merge later answers into earlier ones, dropping those that depend on a replaced value, such as a release's service pack."""
     replaced = [name for name, value in later.items() if answers.get(name) not in (None, value)]
     gone = {field for name in replaced for field in BELONGS_TO.get(name, ())}
     return {**{name: value for name, value in answers.items() if name not in gone}, **later}
 
 
 def answers_to_undo(answers: Answers) -> Iterator[tuple[str, Answers]]:
-    """Yield each answer in words, with the answers that are left without it. The facts that one choice settles are one answer."""
+    """Yield each answer as text, with the answers that remain without it. Facts set by one choice count as one answer."""
     left = list(answers)
     while left:
         together = {left[0]} | {name for entry in choices_of(left[0]) for option in entry.options for name in option.facts}
@@ -111,4 +111,4 @@ def answers_to_undo(answers: Answers) -> Iterator[tuple[str, Answers]]:
             for name in own
             if (value := answers[name]) is not None
         ]
-        yield "; ".join(told) or f"{fact_label(own[0])}: nobody knows", {name: value for name, value in answers.items() if name not in own}
+        yield "; ".join(told) or f"{fact_label(own[0])}: not known", {name: value for name, value in answers.items() if name not in own}

@@ -1,6 +1,6 @@
-"""Cases, for pages and the API: listed, opened from a saved deployment, written to, and handed out. The store is that of `supportable case`.
+"""Listing, opening, updating and exporting cases, for the pages and the API. The store is shared with `supportable case`.
 
-An entry names the receipt of the case as its writer saw it: what may be done depends on all that went before.
+A new entry carries the receipt of the case as its author saw it, because the allowed actions depend on all earlier entries.
 """
 
 from __future__ import annotations
@@ -34,19 +34,19 @@ from supportable.serve.work import tasks
 
 OPENING = (
     Input("deployment", "Deployment", required=True),
-    Input("issue", "What does not work", required=True, help="In one sentence."),
+    Input("issue", "Issue summary", required=True, help="In one sentence."),
     entries.RELATED._replace(required=False, default="unknown"),
-    Input("issuer", "Vendor whose policy applies", help="Needed where several vendors are involved."),
+    Input("issuer", "Vendor whose policy applies", help="Required if several vendors are involved."),
     entries.COMPONENT._replace(label="Suspected third-party component", help="By id, product, maker or kind."),
     *entries.NEW_COMPONENT,
-    Input("ticket", "Number in your ticket system"),
+    Input("ticket", "Ticket number"),
     entries.PRIORITY._replace(required=False, default="normal"),
     Input("owner", "Owner", help="Leave it empty for yourself."),
     AS_OF,
-    Input("document", "Only by this document", help="Its id, such as `KB810986`."),
+    Input("document", "Apply only this document", help="Its id, such as `KB810986`."),
 )
 PACKET = (
-    Input("to", "For whom", choices=worded(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
+    Input("to", "Recipient", choices=worded(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
     Input("keep_names", "Keep the names of machines, clusters and domains", "flag"),
     entries.COMPONENT,
 )
@@ -55,7 +55,7 @@ EXPORTED_MAX = 64 * MB
 
 
 def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = False, ticket: str = "") -> list[CaseRow]:
-    """Return cases, narrowed by what is given."""
+    """Return the visible cases that match the filters."""
     with call.cases() as store:
         rows, today = casework.listed(store), clock.today()
     is_visible = visibility.visible_cases(call.database, call.who)
@@ -69,7 +69,7 @@ def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = F
 
 
 def people(call: Call) -> list[str]:
-    """Return those who can be given the case of the address: on a team server only people who may change it."""
+    """Return the possible owners of the requested case; on a team server, only people who may change it."""
     if call.console.settings.url:
         able = (person.who(call.console.settings).acting("write") for person in everybody(call.database))
         return [who.person for who in able if visibility.sees_case(call.database, who, call.part("case"))]
@@ -79,10 +79,10 @@ def people(call: Call) -> list[str]:
 
 
 def load(call: Call) -> CaseFile:
-    """Return the case of the address, for the component that the request names."""
+    """Return the requested case, for the component that the request specifies."""
     name, loaded = call.part("case"), call.console.loaded_cases
     with call.cases() as store:
-        # Loading judges the case anew, so it is kept for as long as its log stays the same.
+        # Loading re-evaluates the case, so it is cached until its log changes.
         read = partial(casework.load_case, store, name, call.console.question().cache)
         log = forgetting.restored(store.events(name))
         case: CaseFile = loaded.get((call.who.tenant, name), read)
@@ -93,7 +93,7 @@ def load(call: Call) -> CaseFile:
 
 
 def _kept(call: Call, case: CaseFile) -> CaseFile:
-    """Keep a case that was just written for the page that follows, and return it."""
+    """Cache a case that was just written, for the next page, and return it."""
     key = (call.who.tenant, case.id)
     call.console.notifier.wake()
     call.console.loaded_cases.forget(key)
@@ -102,17 +102,17 @@ def _kept(call: Call, case: CaseFile) -> CaseFile:
 
 
 def receipt_of(case: CaseFile) -> str:
-    """Return number and digest of the last entry."""
+    """Return the number and hash of the last entry."""
     return f"{case.log[-1].number}:{case.log[-1].digest}"
 
 
 def objections(case: CaseFile) -> list[Objected]:
-    """Return what the policy holds against the last entry."""
+    """Return the policy's objections to the last entry."""
     return [objected for objected in case.conduct(clock.today()) if objected.number == case.log[-1].number]
 
 
 def consequences(call: Call, case: CaseFile) -> list[str]:
-    """Return what the last entry brought: what trials decide, or what new evidence changed for each side."""
+    """Return the effects of the last entry: trial results, or what new evidence changed for each party."""
     if case.log[-1].kind == "tried":
         tried = case.log[-1].body["environment"]["name"]
         return [line for trial, decision in casework.decisions(case) if trial.name == tried for line in words.decided(trial, decision)]
@@ -125,8 +125,8 @@ def open_case(call: Call) -> CaseFile:
     involved = deployments.advice_for(call, known, as_of=call["as_of"]).answer.involved
     issuer, vendors = issuer_called(call["issuer"]), case_vendors(known.reading.deployment, involved)
     if involved and not call["document"] and (issuer not in involved if issuer else len(vendors) > 1):
-        why = f"nothing of {issuer_name(issuer)} is known to run there" if issuer else "several vendors are involved"
-        raise Refusal(422, why, f"say whose policy runs the case (`issuer`): {', '.join(map(issuer_name, involved))}")
+        why = f"the deployment has no known {issuer_name(issuer)} product" if issuer else "several vendors are involved"
+        raise Refusal(422, why, f"specify the vendor whose policy applies (`issuer`): {', '.join(map(issuer_name, involved))}")
     opening = Opening(
         paths=learning.for_case(deployments.facts_alone(call, known)),
         question=call.console.question(call["as_of"])._replace(documents=(call["document"],) if call["document"] else ()),
@@ -150,22 +150,22 @@ def open_case(call: Call) -> CaseFile:
 
 
 def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
-    """Add an entry to the case of the address, if it is still as its writer saw it; `None` takes it as it is."""
+    """Add an entry to the requested case if its receipt is one of `receipts`; `None` skips that check."""
     case, kind = load(call), call["kind"]
     if receipts is not None and receipt_of(case) not in receipts:
         raise changed_meanwhile("case")
     call.audit(audit.DELETION if kind == "forget" else audit.CHANGE, f"Case {case.id}: added an entry ({kind})")
     for upload in call["attached"]:
         if upload.path.stat().st_size > evidence.FILE_MOST:
-            raise Refusal(413, f"`{upload.name}` is larger than {evidence.FILE_MOST // MB} MB", "cut out the part that shows it")
+            raise Refusal(413, f"`{upload.name}` is larger than {evidence.FILE_MOST // MB} MB", "attach only the relevant part")
     files, contents = evidence.kept_files([upload.path for upload in call["attached"]])
     reading = _reading(call, case) if kind in ("evidence", "fact", "component", "trial") else None
     at, beside, by = clock.now(), Beside(call.who.person, files), entries.party_of(call.given)
     when = call["at"] or at
     if kind in ("ask", "deadline") and "" < call["until"] < clock.day_of(when):
-        raise Refusal(422, f"{call['until']} is over already", "name a day that is still to come")
+        raise Refusal(422, f"{call['until']} is in the past", "specify a future date")
     if kind == "forget" and (not call["sure"] or files):
-        raise Refusal(422, "nothing was removed", "it cannot be undone, so `sure` has to be true; and it keeps no file")
+        raise Refusal(422, "nothing was removed", "removal cannot be undone: set `sure` to true, and attach no files")
     with call.cases() as store, call.at_most_once():
         if kind == "forget":
             removal, found = forgetting.forget(case.log, ())
@@ -192,7 +192,7 @@ def _reading(call: Call, case: CaseFile) -> Reading:
         return stated(case.deployment, [f"{call['field']}={call['value']}"])
     sent = learning.sent_knowledge(call)
     if (sent is None) == (not call["deployment"]):
-        raise Refusal(422, "new evidence is files and text, or a saved deployment", "send one of the two")
+        raise Refusal(422, "new evidence must be either files and text, or a saved deployment", "send one of the two")
     if sent is None:
         return learning.for_case(deployments.facts_alone(call, deployments.load(call, call["deployment"]).known))
     reading = learning.for_case(sent[1].reading)
@@ -210,7 +210,7 @@ def _trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, wh
 
 
 def import_case(call: Call) -> str:
-    """Keep an exported case, or its continuation; the same again changes nothing."""
+    """Import an exported case, or its newer entries. Importing the same file again changes nothing."""
     upload = call["file"].path
     case = call.console.readers.start(partial(tasks.import_case, call.console.folder.cases_of(call.who.tenant), upload)).result()
     call.audit(audit.CHANGE, f"Imported the case {case}")
@@ -218,7 +218,7 @@ def import_case(call: Call) -> str:
 
 
 def packet(call: Call) -> Response:
-    """Make the packet for another party: a zip without secrets and names. That it was handed out is logged."""
+    """Create a hand-over packet for another party: a zip file without secrets or names. The download is logged."""
     case = load(call)
     to = call["to"] or case.component.party
     with call.cases() as store:
@@ -229,7 +229,7 @@ def packet(call: Call) -> Response:
 
 
 def export(call: Call) -> Response:
-    """Export the whole case as sealed lines of JSON. That it was handed out is logged."""
+    """Export the whole case as tamper-evident JSON Lines. The download is logged."""
     with call.cases() as store:
         lines = casework.export_case(store, call.part("case"))
     return _handed_out(call, lines.encode(), what="export of the whole case", name=f"{call.part('case')}.jsonl")
@@ -245,13 +245,13 @@ def _handed_out(call: Call, data: bytes, *, what: str, name: str) -> Response:
 
 
 def handed_out(call: Call) -> Sequence[Row]:
-    """Return the log of packets and exports of the case of the address, the newest first."""
+    """Return the download log of the requested case, newest first."""
     query = "SELECT at, person, what, digest FROM handed_out WHERE tenant = ? AND case_id = ? ORDER BY ordinal DESC"
     return call.database.rows(query, call.who.tenant, call.part("case"))
 
 
 def attached(call: Call) -> Response:
-    """Get a file of an entry, by its digest."""
+    """Download an attachment by its digest."""
     name = next((name for name, digest in evidence.files_of(load(call)).items() if digest == call.part("digest")), None)
     if name is None:
         raise not_found("file")

@@ -1,6 +1,6 @@
-"""Two states of a deployment -> what changed between them, in words; and the same change taken back.
+"""Describes the differences between two states of a deployment, and reverts them.
 
-A change is undone as a commit is reverted: what later steps have changed again stays as they left it.
+Undo works like reverting a commit: values that later steps changed again are left alone.
 """
 
 from __future__ import annotations
@@ -19,11 +19,11 @@ from supportable.serve.kept.known import Knowledge
 
 NOT_KNOWN = "not known"
 _State = dict[tuple[Any, ...], Any]
-"""Each part that a step can change, by a key that begins with its kind."""
+"""Every part that a step can change, under a key that starts with the kind of part."""
 
 
 class Change(NamedTuple):
-    """One difference. `field` is empty where it is no fact; `items` are the nodes or other items that it is about, unless it is all."""
+    """One difference. `field` is empty unless it is a fact; `items` are the affected nodes or other items, empty for all."""
 
     what: str
     before: str
@@ -33,7 +33,7 @@ class Change(NamedTuple):
 
 
 def value_in_words(field: str, fact: Fact | None) -> str:
-    """Return the value of a fact as people read it."""
+    """Return the value of a fact for display."""
     if isinstance(fact, Known):
         return name_of(field, fact.value)
     if isinstance(fact, Absent):
@@ -42,7 +42,7 @@ def value_in_words(field: str, fact: Fact | None) -> str:
 
 
 def fact_label(field: str, *, in_group: bool = False) -> str:
-    """Return what a fact is called; with what it belongs to, unless that is the cluster, its nodes or the heading above it.
+    """Return the label of a fact, prefixed with its group unless that is the cluster, the nodes or the current heading.
 
     >>> fact_label("workload.edition"), fact_label("workload.edition", in_group=True), fact_label("cluster.fencing_enabled")
     ('application, edition', 'edition', 'fencing')
@@ -53,13 +53,13 @@ def fact_label(field: str, *, in_group: bool = False) -> str:
 
 
 def is_derived(fact: Fact | None) -> bool:
-    """Whether a fact follows from others."""
+    """Whether a fact was inferred from other facts."""
     reasons = (IS_LISTED, *(rule.why for rule in rules()))
     return fact is not None and any((source.place or "").endswith(reasons) for source in fact.sources)
 
 
 def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
-    """Return what a person would call changed: not the sources of facts, and not what merely follows from other facts."""
+    """Return the changes that matter to a user, ignoring sources and inferred facts."""
     before, after = old.reading.deployment, new.reading.deployment
     found = [Change("name", before.name, after.name)] if before.name != after.name else []
     found += _facts_changed(before.facts, after.facts)
@@ -67,8 +67,8 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
         found += _listing_changed(name, before.listing(name), after.listing(name))
     changed = {change.field for change in found}
     for fields, others, words in (
-        (new.nobody_knows, old.nobody_knows, ("open", "nobody knows")),
-        (old.nobody_knows, new.nobody_knows, ("nobody knows", "open")),
+        (new.nobody_knows, old.nobody_knows, ("unanswered", "marked as unknown")),
+        (old.nobody_knows, new.nobody_knows, ("marked as unknown", "unanswered")),
     ):
         found += [Change(fact_label(field), *words, field) for field in fields if field not in others and field not in changed]
     waivers = [{waiver.clause: waiver for waiver in known.reading.waivers} for known in (old, new)]
@@ -79,7 +79,7 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
             found.append(Change(f"waiver by {issuer_name(waiver.issuer)}", was, now))
     left = {words.words for words in after.words}
     return found + [
-        Change(f"“{words.words}”", "not understood", "removed") for words in before.words if not words.fields and words.words not in left
+        Change(f"“{words.words}”", "not recognised", "removed") for words in before.words if not words.fields and words.words not in left
     ]
 
 
@@ -104,20 +104,20 @@ def _listing_changed(name: str, old: Listing, new: Listing) -> Iterator[Change]:
 
 
 def listing_in_words(listing: Listing) -> str:
-    """Return the names in a list, and whether they are all."""
+    """Return the names in a list, and whether the list is complete."""
     names = ", ".join(sorted(item.name for item in listing.items))
     if listing.complete:
         return names or "none"
-    return f"{names}, perhaps more" if names else NOT_KNOWN
+    return f"{names}, possibly more" if names else NOT_KNOWN
 
 
 def is_same(old: Knowledge, new: Knowledge) -> bool:
-    """Whether nothing differs, not even a source."""
+    """Whether two states are identical, including their sources."""
     return _state(old) == _state(new)
 
 
 def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledge:
-    """Return what is known now without the step that led from `before` to `after`."""
+    """Return the current state without the step that led from `before` to `after`."""
     state, old, new = _state(now), _state(before), _state(after)
     if state == new:
         return before
@@ -168,5 +168,5 @@ def _knowledge(state: _State, like: Knowledge) -> Knowledge:
 
 
 def derived_again(deployment: Deployment) -> Deployment:
-    """Return a deployment with only those derived facts that still follow from the others."""
+    """Return the deployment with its inferred facts recomputed."""
     return with_newer(deployment, deployment_of(deployment.name, {}))

@@ -1,4 +1,4 @@
-"""The time, as the console keeps it: moments in UTC, which compare as texts, and days in the local time zone."""
+"""The console's clock. Timestamps are in UTC and sort as strings; dates are in the local time zone."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 
 def now(later: timedelta = timedelta()) -> str:
-    """Return this moment, or one that is so much later."""
+    """Return the current timestamp, plus an optional offset."""
     return (datetime.now(UTC) + later).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
@@ -16,15 +16,15 @@ def today() -> str:
 
 
 def day_of(moment: str) -> str:
-    """Return the local date of a moment."""
+    """Return the local date of a timestamp."""
     return datetime.fromisoformat(moment).astimezone().date().isoformat()
 
 
 def days_left(day: str) -> int:
-    """Return how many days there are from today to a day."""
+    """Return the number of days from today to a date."""
     return (date.fromisoformat(day) - date.today()).days
 
 
 def days_on(day: str, days: int) -> str:
-    """Return a later day."""
+    """Add a number of days to a date."""
     return (date.fromisoformat(day) + timedelta(days=days)).isoformat()

@@ -1,4 +1,4 @@
-"""Third-party components as a request names them."""
+"""Builds third-party components from the inputs of a request."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ def new_component(given: Mapping[str, Any]) -> Component:
     """Return the component that `entries.NEW_COMPONENT` describes."""
     found = component_named(given["product"], kind=given["component_kind"], maker=given["maker"])
     if found is None:
-        problem = f"it is not known what `{given['product']}` is" if given["product"] else "no component is named"
+        problem = f"`{given['product']}` is not a known product" if given["product"] else "no component was specified"
         raise Refusal(422, problem, f"choose its kind (`component_kind`): {', '.join(kinds())}")
     return found
 
 
 def suspects(given: Mapping[str, Any]) -> tuple[Component | str, ...]:
-    """Return the suspects of a new case: one that is named, and one that is described."""
+    """Return the suspected components of a new case: one selected by name, and one described in the form."""
     described = [new_component(given)] if given["product"] or given["component_kind"] or given["maker"] else []
     return (*filter(None, [given["component"]]), *described)
 
 
 def added(case: CaseFile, component: Component) -> Reading:
-    """Return the evidence that adds a component to a case; refuse one that the case's own vendor makes."""
+    """Return the evidence that adds a component to a case; reject a component made by the case's own vendor."""
     reading = listing(case.deployment, [component])
     suspect_ids(with_reading(case.deployment, reading), case.opening["issuer"], [component])
     return reading

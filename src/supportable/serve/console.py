@@ -1,4 +1,4 @@
-"""`Console`: what a running server holds for all requests: the folder, the policies, the workers, and what was worked out lately."""
+"""The state that all requests of a server share: data folder, policies, workers and caches."""
 
 from __future__ import annotations
 
@@ -28,21 +28,21 @@ if TYPE_CHECKING:
 
 READING, REPORTING = Limits(time_s=60, memory_mb=1_000), Limits(time_s=600, memory_mb=2_000)
 WAIT_S = 5
-"""So long a request waits for a report, before it is told to come again."""
+"""How long a request waits for a report before it gets status 202."""
 DEPLOYMENTS_MAX = 20_000
 STATUSES_CACHED = 2_000
 REPORTS_KEPT = 24
 _WAITERS = 10
-"""Of the server's forty threads; the others stay free for questions."""
+"""How many of the server's 40 threads may wait for reports; the rest stay free for questions."""
 
 
 class Console:
-    """One for a server; any thread may use it. `question` has the packs beside those that ship, and their cache."""
+    """One instance per server; thread-safe. `question` holds the additional packs and their cache."""
 
     def __init__(self, folder: Folder, question: Question, settings: Settings | None = None) -> None:
         self.folder, self._question, self.settings = folder, question, settings or Settings()
         self.advisor = Advisor(packs=question.packs)
-        # Two lanes, so that no plan holds up an upload.
+        # Two pools, so that plans cannot delay uploads.
         self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
         self.renewal = Renewal(folder, self.advisor, self.question, notify=self.settings.notifications is not None)
         self.notifier = Notifier(folder, self.settings)
@@ -52,12 +52,12 @@ class Console:
         self._waiters = BoundedSemaphore(_WAITERS)
 
     def question(self, as_of: str = "") -> Question:
-        """Return the question of a day, by what is published today."""
+        """Return the question for a date, based on the policies published up to today."""
         return self._question._replace(as_of=as_of or clock.today(), known=clock.today(), now="" if as_of else clock.now())
 
     @cached_property
     def policies(self) -> Policies:
-        """The policies as pages show them."""
+        """The policies, prepared for display."""
         return policies_of(whole_packs(self._question.packs, (), self._question.cache))
 
     @cached_property
@@ -78,12 +78,12 @@ class Console:
         return Server(self.advisor)
 
     def begin_report(self, about: Hashable, task: Callable[[], Report]) -> tuple[Future[Report], Progress]:
-        """Have today's report about something worked out, unless that has begun."""
+        """Start computing today's report for a key, unless that has already started."""
         progress = Progress()
         return self._reports.get((clock.today(), about), lambda: (self._reporters.start(task, progress), progress))
 
     def report(self, about: Hashable, task: Callable[[], Report]) -> Report | None:
-        """Return today's report about something, `None` while it is worked out. It follows from what is kept, so it is never stored."""
+        """Return today's report for a key, or `None` while it is being computed. Reports are cached in memory, never stored."""
         key = (clock.today(), about)
         future, _ = self.begin_report(about, task)
         waits = self._waiters.acquire(blocking=False)
@@ -99,12 +99,12 @@ class Console:
                 self._waiters.release()
 
     def end_reports(self, fits: Callable[[Any], bool]) -> None:
-        """Forget the reports about what fits, and end the work on them."""
+        """Discard the reports whose key matches, and cancel their tasks."""
         for _, progress in self._reports.take(lambda key: fits(key[1])):
             progress.cancelled = True
 
     def stop(self) -> None:
-        """End all work."""
+        """Stop all background work."""
         self.renewal.stop()
         self.notifier.stop()
         self.readers.stop()

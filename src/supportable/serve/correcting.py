@@ -1,4 +1,4 @@
-"""One fact as somebody states it -> what is known afterwards. It replaces whatever files or earlier answers said."""
+"""Applies a user's correction of one fact. It replaces any value from files or earlier answers."""
 
 from __future__ import annotations
 
@@ -16,15 +16,20 @@ EVERY_ITEM = "*"
 
 
 def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> Knowledge:
-    """Return what is known after a statement about `field`, which reads as `answers`; only nulls take the fact back.
+    """Return the state after `field` was set to `answers`. If all answers are null, the fact is cleared.
 
-    `item` names a node or another item of the field's list. Without it, a fact about nodes is for those that lack it, or else for all.
+    `item` selects a node or another item of the field's list. Without it, a node fact is set on the nodes that have no value, or on all
+    nodes if every node has one.
     """
     old = known.reading.deployment
     listing = FIELDS[field].listing if field in FIELDS else None
     names = [entry.name for entry in old.listing(listing).items] if listing else []
     if item not in ("", EVERY_ITEM, *names):
-        raise unknown_word(item, names, f"item of `{listing}`") if listing else UsageError(f"`{field}` belongs to no node or other item")
+        raise (
+            unknown_word(item, names, f"item of `{listing}`")
+            if listing
+            else UsageError(f"`{field}` does not apply to a node or another list item")
+        )
     stated = {name: value for name, value in answers.items() if value is not None}
     chosen = [item] if item in names else names
     if not stated:
@@ -34,7 +39,7 @@ def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> K
         known = answered(known, stated)
         made = known.reading.deployment
     elif not chosen:
-        raise UsageError(f"no item of `{listing}` is known", None, "add one in the deployment file first")
+        raise UsageError(f"`{listing}` has no items", None, "add one in the deployment file first")
     else:
         made = with_newer(old, _said_of(listing, chosen, stated))
         known = known._replace(nobody_knows=tuple(name for name in known.nobody_knows if name not in stated))

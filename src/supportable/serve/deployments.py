@@ -1,7 +1,7 @@
-"""Deployments that are kept: each a row of readings that never change, of which the last says what is known.
+"""Saved deployments. Each is a sequence of immutable readings, and the last one holds the current facts.
 
-In: a call. Out: `Kept`, and how it stands today. The answer is worked out when it is asked for, so it follows the calendar and new
-policies; a reading keeps the answer of its own day, for the history.
+The answer is computed on request, so it follows the date and new policies. Each reading also stores the answer at the time, for the
+history.
 """
 
 from __future__ import annotations
@@ -36,17 +36,17 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
 
 NAME = Input("name", "Name of the deployment", most=120)
-OWNER = Input("owner", "Owner", most=200, help="A customer or a team, by which lists are filtered.")
-REPLACE = Input("replace", "Replace everything that was known before", "flag")
-MACHINE = Input("machine", "Name of the machine", most=120, help="Only for output that does not say which machine it is from.")
-FEWER = Input("fewer_nodes", "Nodes that it does not list have left the cluster", "flag")
+OWNER = Input("owner", "Owner", most=200, help="A customer or a team. Lists can be filtered by owner.")
+REPLACE = Input("replace", "Replace all existing facts", "flag")
+MACHINE = Input("machine", "Name of the machine", most=120, help="Only needed if the output does not identify its machine.")
+FEWER = Input("fewer_nodes", "Remove nodes that are not in the new list", "flag")
 ADDING = (MACHINE, FEWER, REPLACE)
 UNTIL = Input("until", "Supported until", "day", help="Leave it empty for three years from today.")
-ORDER = Input("order", "With the order of the steps, node by node", "flag")
+ORDER = Input("order", "Include the rollout order, node by node", "flag")
 
 
 class Kept(NamedTuple):
-    """A deployment with one of its readings."""
+    """A saved deployment with one of its readings."""
 
     id: str
     name: str
@@ -56,7 +56,7 @@ class Kept(NamedTuple):
 
 
 class Standing(NamedTuple):
-    """How a deployment stands today. `since` is as far as its readings go back; `None` where newer policies changed it."""
+    """The current status of a deployment. `since` goes back at most to its first reading; it is `None` after a policy change."""
 
     id: str
     name: str
@@ -69,7 +69,7 @@ class Standing(NamedTuple):
 
 
 def load(call: Call, deployment: str = "", *, number: int | None = None) -> Kept:
-    """Return the deployment of the address, or another, with its last reading or an earlier one."""
+    """Return the requested or the given deployment, with its last reading or an earlier one."""
     query = "SELECT * FROM readings WHERE tenant = ? AND deployment = ? AND number = coalesce(?, number) ORDER BY number DESC LIMIT 1"
     if deployment:
         # An id from a form or a body; one in the address was checked with the route.
@@ -99,7 +99,7 @@ def owner_field(call: Call) -> Input:
 
 
 def history(call: Call, deployment: str) -> Sequence[Row]:
-    """Return the readings of a deployment without their facts, the newest first; `status` is as pages show it."""
+    """Return the readings of a deployment without their facts, newest first; `status` is the displayed status."""
     columns = "SELECT number, at, person, how, name, status, headline, digest"
     return call.database.rows(
         f"{columns} FROM readings WHERE tenant = ? AND deployment = ? ORDER BY number DESC", call.who.tenant, deployment
@@ -107,27 +107,27 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
 
 
 def advice_for(call: Call, known: Knowledge, *, as_of: str = "") -> Advice:
-    """Return the answer for what is known."""
+    """Return the answer for a set of facts."""
     return call.console.advisor.check(known.reading, answers=dict.fromkeys(known.nobody_knows), as_of=as_of or None)
 
 
 def facts_alone(call: Call, known: Knowledge) -> Reading:
-    """Return a reading for what goes by facts alone; refuse one whose status hangs on other words of its question."""
+    """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = known.reading
     left = [f"“{word.words}”" for word in reading.deployment.words if not word.fields]
     bare = Knowledge(reading._replace(deployment=reading.deployment._replace(words=())))
     if left and advice_for(call, bare).answer.status != advice_for(call, known).answer.status:
-        hint = "under Settings, write it as a fact, or delete its line once it is fixed or does not matter"
-        raise Refusal(409, f"the answer hangs on {', '.join(left)}, which plans, timelines and cases would pass over", hint)
+        hint = "under Settings, enter it as a fact, or delete its line if it is fixed or irrelevant"
+        raise Refusal(409, f"the answer depends on {', '.join(left)}, which plans, timelines and cases would ignore", hint)
     return reading
 
 
 def create(call: Call) -> Kept:
-    """Keep what a request tells as a new deployment."""
+    """Save the facts of a request as a new deployment."""
     how, known = learning.sent_knowledge(call) or ("", None)
     known = known and learning.answered(known, answers_of(call))
     if known is None or not learning.has_facts(known.reading.deployment):
-        raise Refusal(422, "nothing is known of this deployment", "send files or text, or name its product and operating system")
+        raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
     return keep_new(call, known, name=call["name"], how=how, owner=call.given.get("owner", ""))
 
 
@@ -164,10 +164,10 @@ def _own_name(call: Call, name: str, owner: str) -> str:
 
 
 def update(call: Call) -> Kept:
-    """Add what a request tells to the deployment of its address."""
+    """Add the facts of a request to the requested deployment."""
     load(call)
     sent = learning.sent_knowledge(call)
-    # Read again behind the lock: the nodes of a cluster may send their bundles at the same moment.
+    # Read again under the lock: the nodes of a cluster may send their bundles at the same moment.
     call.database.begin()
     kept = load(call)
     if call.given.get("reading") and call["reading"] != kept.number:
@@ -188,7 +188,7 @@ def update(call: Call) -> Kept:
 
 
 def save_changed(call: Call, old: Kept, new: Kept, *, how: str, by: str = "") -> Kept:
-    """Write a reading unless it changes nothing. For files a new source of an old fact is a change, too."""
+    """Write a reading unless nothing changed. For uploads, a new source for an existing fact also counts as a change."""
     known = learning.renamed(new.known, new.name)
     same = is_same(old.known, known) if how in ("uploaded", "sent") else not changes_between(old.known, known)
     return old if same else save(call, new, how=how, by=by)
@@ -231,12 +231,12 @@ def save(call: Call, kept: Kept, *, how: str, by: str = "") -> Kept:
 
 
 def owner_of(call: Call, deployment: str) -> str:
-    """Return who owns a deployment, empty for nobody."""
+    """Return the owner of a deployment, or an empty string."""
     return sources.deployment(call.database, call.who.tenant, deployment).owner
 
 
 def set_owner(call: Call, deployment: str, owner: str) -> None:
-    """Give a deployment another owner, or none. This is no step of its history."""
+    """Set or clear the owner of a deployment. This adds no step to its history."""
     call.database.begin()
     kept, owner = load(call, deployment), _assignable(call, owner)
     advice = advice_for(call, kept.known)
@@ -247,7 +247,7 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
 
 
 def delete(call: Call, deployment: str = "") -> None:
-    """Delete the deployment of the address, or another, with its readings and its nodes' tokens. Its cases keep their facts and owner."""
+    """Delete the requested or the given deployment, with its readings and node tokens. Its cases keep their facts and owner."""
     call.database.begin()
     kept = load(call, deployment)
     call.database.write("DELETE FROM deployments WHERE tenant = ? AND id = ?", call.who.tenant, kept.id)
@@ -258,7 +258,7 @@ def delete(call: Call, deployment: str = "") -> None:
 
 
 def standings(call: Call, deployments: Sequence[str]) -> list[Standing]:
-    """Return how deployments stand today; one that was deleted meanwhile is left out."""
+    """Return the current status of deployments, skipping any that were deleted meanwhile."""
     found = []
     for deployment in deployments:
         if rows := history(call, deployment):
@@ -286,7 +286,7 @@ def _standing(call: Call, deployment: str, rows: Sequence[Row]) -> Standing:
 
 
 def _turned(call: Call, known: Knowledge, *, after: str, to: str) -> str | None:
-    """Return the day on which the calendar brought a status."""
+    """Return the date on which the status changed because an end-of-support date passed."""
     day = after
     while (answer := advice_for(call, known, as_of=day).answer).status != to:
         if answer.until is None or not day <= answer.until < clock.today():
@@ -296,14 +296,14 @@ def _turned(call: Call, known: Knowledge, *, after: str, to: str) -> str | None:
 
 
 def plan(call: Call, kept: Kept) -> tasks.Report | None:
-    """Return the plan, `None` while it is worked out."""
+    """Return the plan, or `None` while it is being computed."""
     until, path = call["until"], call["order"]
     if until and until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "a plan leads to a later day")
+        raise Refusal(422, f"{until} is not after today", "specify a future date for the plan")
     task = partial(tasks.plan, facts_alone(call, kept.known), call.console.question(), until=until, path=path)
     return call.console.report(("plan", kept.digest, until, path), task)
 
 
 def timeline(call: Call, kept: Kept) -> tasks.Report | None:
-    """Return the timeline, `None` while it is worked out."""
+    """Return the timeline, or `None` while it is being computed."""
     return call.console.report(("timeline", kept.digest), partial(tasks.timeline, facts_alone(call, kept.known), call.console.question()))

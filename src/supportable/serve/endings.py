@@ -1,4 +1,4 @@
-"""A selection of systems -> what ends on which day, as an iCalendar file (RFC 5545)."""
+"""Writes the end-of-support dates of a selection of systems as an iCalendar file (RFC 5545)."""
 
 from __future__ import annotations
 
@@ -20,19 +20,19 @@ NAMED = 20
 
 
 def concerned(chosen: Selection, end: Tally) -> Selection:
-    """Return those of some systems that have an end."""
+    """Narrow a selection to the systems that one end-of-support date affects."""
     return chosen._replace(days=(end.day, end.day), ending=end.text)
 
 
 def calendar(call: Call) -> bytes:
-    """Return one all-day event an end, for the filter of the address. Its UID stays while systems come and go."""
+    """Return one all-day event per end of support, for the request's filter. UIDs stay stable when systems are added or removed."""
     from icalendar import Calendar, Event, Journal
 
     systems.pending(call)
     made, chosen = Calendar(), systems.selected(call)
     for name, value in (("prodid", "-//supportable//console//EN"), ("version", "2.0"), ("x-wr-calname", "End-of-support dates")):
         made.add(name, value)
-    # A calendar must hold something.
+    # A calendar must contain at least one component.
     for end in selection.by_term(call.database, chosen, END) or [Tally(clock.today(), "No end of support is known", {})]:
         entry = Event() if end.total else Journal()
         entry.add("uid", f"{sha256(ascii((call.who.tenant, end.day, end.text)).encode()).hexdigest()[:32]}@console.supportable")

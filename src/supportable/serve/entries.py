@@ -1,4 +1,4 @@
-"""The kinds of entry in a case, with what each takes: one table for the forms and the API; and checked values -> the command."""
+"""The kinds of case entry with their inputs, shared by the forms and the API, and the command that each entry becomes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ PROVIDER = "support-provider"
 
 
 class Entry(NamedTuple):
-    """What the form of a kind is called, and what it takes. A page puts the name of the component in place of `{component}`."""
+    """The title and inputs of one kind of entry. Pages replace `{component}` with the name of the component."""
 
     title: str
     takes: tuple[Input, ...]
@@ -33,12 +33,12 @@ def _text(label: str, *, required: bool = True, name: str = "text") -> Input:
 
 RELATED = _one_of("related", "Is the issue related to the application?", {"yes": "yes", "no": "no", "unknown": "not known"})
 PRIORITY = _one_of("priority", "Priority", worded(PRIORITIES))
-_MORE, _WHY = _text("More about it", required=False), _text("Why")
-_PARTY, _ACT = _one_of("party", "Who", worded(PARTIES)), Input("act", "What they did", required=True)
+_MORE, _WHY = _text("Details", required=False), _text("Reason")
+_PARTY, _ACT = _one_of("party", "Party", worded(PARTIES)), Input("act", "Action", required=True)
 _CAUSES = {
     "suspected": "{component} may be the cause",
     "shown": "{component} is believed to be the cause",
-    "unrelated": "it is not {component}",
+    "unrelated": "{component} is ruled out",
     "unknown": "not known",
 }
 COMPONENT = Input("component", "Third-party component", help="By id, product, maker or kind. Leave it empty for the suspected one.")
@@ -47,11 +47,11 @@ NEW_COMPONENT = (
     Input("component_kind", "Kind of component", help="Not needed for a well-known product."),
     Input("maker", "Maker", help="Not needed for a well-known product."),
 )
-_ROLES = {"reference": "a fully supported laboratory", "subject": "the customer's own system", "other": "another system"}
+_ROLES = {"reference": "a fully supported lab", "subject": "the customer's own system", "other": "another system"}
 
 ENTRIES = {
     "effort": Entry(
-        "Something was tried",
+        "Troubleshooting step",
         (
             Input("effort", "What was tried", required=True),
             _one_of("outcome", "Did it help?", {"not-resolved": "no", "resolved": "yes, it is resolved", "pending": "not known yet"}),
@@ -59,80 +59,80 @@ ENTRIES = {
         ),
     ),
     "attribution": Entry(
-        "What may be the cause", (_one_of("attribution", "Cause", _CAUSES), _text("What points to it", name="basis", required=False))
+        "Suspected cause", (_one_of("attribution", "Cause", _CAUSES), _text("Supporting evidence", name="basis", required=False))
     ),
     "reproduction": Entry(
-        "An attempt without the component",
+        "Test without the component",
         (_one_of("outcome", "Without {component}, the issue", {"appeared": "still appeared", "not-appeared": "did not appear"}), _MORE),
     ),
-    "known-issue": Entry("Whether it is a known issue", (_one_of("known", "Is it a known issue?", worded(("yes", "no"))), _MORE)),
+    "known-issue": Entry("Known issue", (_one_of("known", "Is it a known issue?", worded(("yes", "no"))), _MORE)),
     "component": Entry("Add a third-party component", NEW_COMPONENT),
-    "related": Entry("Whether it is related to the application", (RELATED, _MORE)),
-    "act": Entry("Somebody took a step", (_PARTY, _ACT, _MORE)),
-    "ask": Entry("Ask for something", (_PARTY._replace(label="Who is asked"), _text("For what"), Input("until", "By which day", "day"))),
-    "arrived": Entry("What was asked for has come", (Input("event", "Request", "number", default=0), _MORE)),
-    "deadline": Entry("Agree on a deadline", (_PARTY, _ACT, Input("until", "By which day", "day", required=True))),
-    "evidence": Entry("New evidence", (FILES, PASTED, MACHINE, Input("deployment", "Or take what is known of a saved deployment"))),
+    "related": Entry("Relation to the application", (RELATED, _MORE)),
+    "act": Entry("Action by a party", (_PARTY, _ACT, _MORE)),
+    "ask": Entry("New request", (_PARTY._replace(label="Requested from"), _text("What is requested"), Input("until", "Due date", "day"))),
+    "arrived": Entry("Request fulfilled", (Input("event", "Request", "number", default=0), _MORE)),
+    "deadline": Entry("Agree on a deadline", (_PARTY, _ACT, Input("until", "Due date", "day", required=True))),
+    "evidence": Entry("New evidence", (FILES, PASTED, MACHINE, Input("deployment", "Or use the facts of a saved deployment"))),
     "fact": Entry(
-        "One fact about the deployment",
-        (Input("field", "About", required=True), Input("value", "It is", required=True, help="As you would say it: yes, none, VMware.")),
+        "Fact about the deployment",
+        (Input("field", "Fact", required=True), Input("value", "Value", required=True, help="For example: yes, none, VMware.")),
     ),
     "trial": Entry(
-        "An attempt to reproduce it",
+        "Reproduction attempt",
         (
-            Input("deployment", "Where", required=True, help="Keep the laboratory as a deployment first."),
-            _one_of("role", "This is", _ROLES),
+            Input("deployment", "Environment", required=True, help="Save the lab as a deployment first."),
+            _one_of("role", "Type of environment", _ROLES),
             _one_of("outcome", "The issue", worded(OUTCOMES)),
-            Input("count", "How many attempts", "number", default=1),
-            Input("every_time", "The customer sees it every time: two attempts without it decide", "flag"),
-            Input("vouched_by", "Who vouches that the laboratory is supported", help="Only where its facts do not show it."),
+            Input("count", "Number of attempts", "number", default=1),
+            Input("every_time", "The customer sees it every time: two attempts without the issue are conclusive", "flag"),
+            Input("vouched_by", "Who confirms that the lab is supported", help="Only needed if its facts do not show that."),
             _MORE,
         ),
     ),
     "reply": Entry(
-        "The other vendor answered",
+        "Reply from the other vendor",
         (
-            _one_of("party", "Which vendor", worded(VENDORS)),
-            _one_of("answer", "Its answer", {"accepted": "accepted", "information": "wants to know more", "rejected": "declined"}),
-            Input("number", "Its number for the case"),
-            Input("engineer", "Its engineer"),
+            _one_of("party", "Vendor", worded(VENDORS)),
+            _one_of("answer", "Reply", {"accepted": "accepted", "information": "requested more information", "rejected": "declined"}),
+            Input("number", "Their case number"),
+            Input("engineer", "Their engineer"),
             Input("until", "Next date", "day"),
             _MORE,
         ),
     ),
-    "vendor": Entry("Another vendor is involved", (_text("Who, and how"),)),
+    "vendor": Entry("Another vendor is involved", (_text("Which vendor, and how"),)),
     "change": Entry("A major component was changed", (_text("What was changed"),)),
-    "note": Entry("A note", (_text("Note"),)),
-    "owner": Entry("Hand it to a colleague", (Input("owner", "Owner", required=True),)),
+    "note": Entry("Note", (_text("Note"),)),
+    "owner": Entry("Assign to a colleague", (Input("owner", "Owner", required=True),)),
     "priority": Entry("Set the priority", (PRIORITY,)),
-    "ticket": Entry("Set the ticket number", (Input("ticket", "Number in your ticket system", required=True),)),
-    "correct": Entry("Take an entry back", (Input("event", "Entry", "number", required=True), _WHY)),
-    "close": Entry("Close the case", (_one_of("end", "How it ended", worded(ENDS)), _MORE)),
+    "ticket": Entry("Set the ticket number", (Input("ticket", "Ticket number", required=True),)),
+    "correct": Entry("Retract an entry", (Input("event", "Entry", "number", required=True), _WHY)),
+    "close": Entry("Close the case", (_one_of("end", "Outcome", worded(ENDS)), _MORE)),
     "reopen": Entry("Reopen the case", (_WHY,)),
     "forget": Entry(
-        "Remove names and free texts",
-        (_text("By which rule"), Input("sure", "Remove them from all entries; this cannot be undone", "flag", required=True)),
+        "Remove names and free text",
+        (_text("Reason or retention rule"), Input("sure", "Remove them from all entries; this cannot be undone", "flag", required=True)),
     ),
 }
 KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.takes) for kind, entry in ENTRIES.items()}
 KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRIES.items()})
 BESIDE = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),
-    Input("by", "Who says so", choices=worded(PARTIES)),
-    Input("attached", "Files that belong to it", "files", help="Kept with the case, up to 10 MB each."),
+    Input("by", "Reported by", choices=worded(PARTIES)),
+    Input("attached", "Attachments", "files", help="Stored with the case, up to 10 MB each."),
 )
-"""What every entry takes."""
+"""The inputs that every entry accepts."""
 
 
 def party_of(given: Mapping[str, Any]) -> str:
-    """Return who says so: the provider, but for what only the customer does."""
+    """Return the party that reports an entry: by default the provider, except for actions that only the customer takes."""
     return str(
         given["by"] or ("customer" if given["kind"] in ("evidence", "fact", "component") or given.get("end") == "withdrawn" else PROVIDER)
     )
 
 
 def command_of(given: Mapping[str, Any], when: str) -> Command:
-    """Return the command of an entry that needs nothing but its own values."""
+    """Return the command for an entry that depends only on its own inputs."""
     kind, by = given["kind"], party_of(given)
     own = {field.name: given[field.name] for field in KINDS[kind]}
     match kind:

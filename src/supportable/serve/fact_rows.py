@@ -1,4 +1,4 @@
-"""A deployment -> its facts as rows of a page, with equal nodes in one row; and what the form beside a fact or a question offers."""
+"""Builds the table of a deployment's facts, with equal nodes in one row, and the forms beside facts and questions."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ READ, STATED, INFERRED = "read", "stated", "inferred"
 
 
 class Form(NamedTuple):
-    """What can be said about a field. `now` is what the input begins with, `items` whom it can be said of, the first by default."""
+    """The form for one field. `now` is the initial value; `items` are the items that it can be set on, the default first."""
 
     question: NextQuestion
     now: str = ""
@@ -33,7 +33,7 @@ class Form(NamedTuple):
 
 
 class FactRow(NamedTuple):
-    """`items` are the nodes or other items that have this value, unless all nodes do; `note` says why it is not known, or is derived."""
+    """`items` are the nodes or other items with this value, empty for all nodes. `note` explains an unknown or inferred value."""
 
     field: str
     label: str
@@ -46,14 +46,14 @@ class FactRow(NamedTuple):
 
 
 def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[Form]:
-    """Return a form for each field that can be stated; a fact about the items of a list needs one, except for nodes."""
+    """Return a form for each field that can be set. Except for nodes, a field of a list needs at least one item."""
     listings = {field: FIELDS[field].listing if field in FIELDS else None for field in fields if field in FIELDS or field in LISTINGS}
     possible = [field for field, listing in listings.items() if listing in (None, "nodes") or deployment.listing(listing or "").items]
     return [Form(question_about(field, deployment)) for field in possible]
 
 
 def question_forms(questions: Sequence[Asked], deployment: Deployment, nobody_knows: Sequence[str]) -> list[Form]:
-    """Return a form for each question: for the first of its facts that is still open."""
+    """Return a form for each question, for the first of its fields that is still unknown."""
     forms = []
     for asked in questions:
         left = [field for field in asked.fields if field not in nobody_knows]
@@ -64,9 +64,9 @@ def question_forms(questions: Sequence[Asked], deployment: Deployment, nobody_kn
 
 
 def fact_groups(deployment: Deployment, *, kept: bool) -> dict[str, list[FactRow]]:
-    """Return all facts that an answer uses, inferred ones too, by the heading of their group.
+    """Return all facts that an answer uses, including inferred ones, grouped by heading.
 
-    Only a `kept` deployment takes a fact back, or one about a single item.
+    Only a saved deployment allows clearing a fact, or setting it on a single item.
     """
     deployment = derive(with_unnamed(deployment)[0], for_answer=True)._replace(words=deployment.words)
     groups: dict[str, list[FactRow]] = {}
@@ -121,7 +121,7 @@ def _files(sources: Sequence[Source]) -> tuple[Source, ...]:
 
 
 def common_folder(files: Sequence[str]) -> str:
-    """Return the folder that all these files are in, with its slash; nothing where there is none.
+    """Return the common folder of some files with a trailing slash, or an empty string.
 
     >>> common_folder(["report/a/cib.xml", "report/b/cib.xml"]), common_folder(["a.yaml", "report/b"])
     ('report/', '')

@@ -1,4 +1,4 @@
-"""Fleets that are kept: an export as it was uploaded, perhaps a list of clusters, and a mapping. Reports are worked out from them."""
+"""Saved fleets: the uploaded export, an optional list of clusters, and a mapping. Reports are computed from these."""
 
 from __future__ import annotations
 
@@ -30,21 +30,21 @@ EXPORT = Input(
     "export",
     "Export",
     "file",
-    help="Of ServiceNow, RVTools, Configuration Manager, Lansweeper, GLPI or a spreadsheet, as it was saved: up to 64 MB.",
+    help="An unmodified export from ServiceNow, RVTools, Configuration Manager, Lansweeper, GLPI or a spreadsheet, up to 64 MB.",
 )
 CLUSTERS = Input(
     "clusters",
     "List of clusters",
     "file",
-    help="Only where the export does not say which cluster a machine is in. Choose its columns in the mapping afterwards.",
+    help="Only needed if the export does not show each machine's cluster. Choose its columns in the mapping afterwards.",
 )
-SHEET = Input("sheet", "Sheet", most=120, help="Of a workbook, where it is not the one with most columns.")
-MAPPING = Input("mapping", "The mapping as text", "text", most=200_000)
-UNTIL = Input("until", "Look ahead until", "day", help="Three years from today if it is empty.")
+SHEET = Input("sheet", "Sheet", most=120, help="For a workbook. Default: the sheet with the most columns.")
+MAPPING = Input("mapping", "Mapping (YAML)", "text", most=200_000)
+UNTIL = Input("until", "Forecast until", "day", help="Leave it empty for three years from today.")
 
 
 class Fleet(NamedTuple):
-    """`files` has name and digest by role; `looks` the proposed mapping, and frequent values by column."""
+    """`files` holds the name and digest of each file by role; `looks` holds the proposed mapping and each column's frequent values."""
 
     id: str
     name: str
@@ -55,12 +55,12 @@ class Fleet(NamedTuple):
 
 
 def listed(call: Call) -> Sequence[Row]:
-    """Return all fleets by their ids."""
+    """Return all fleets, ordered by id."""
     return call.database.rows("SELECT id, name, at, person FROM fleets WHERE tenant = ? ORDER BY id", call.who.tenant)
 
 
 def load(call: Call, fleet: str = "") -> Fleet:
-    """Return the fleet of the address, or another."""
+    """Return the requested or the given fleet."""
     key = (call.who.tenant, fleet or call.part("fleet"))
     files = {
         row[0]: (row[1], row[2])
@@ -73,7 +73,7 @@ def load(call: Call, fleet: str = "") -> Fleet:
 
 
 def _looks(call: Call, sheet: str | None) -> dict[str, Any]:
-    """Return what the files that were sent look like."""
+    """Inspect the uploaded files, and return their columns and the proposed mapping."""
     start, export, clusters = call.console.readers.start, call.given.get("export"), call.given.get("clusters")
     found = start(partial(fleet_tasks.look_at, export.path, sheet)).result() if export else {}
     return found | ({"clusters": list(start(partial(fleet_tasks.look_at, clusters.path)).result()["columns"])} if clusters else {})
@@ -86,7 +86,7 @@ def _sheet(mapping: str) -> str | None:
 
 
 def create(call: Call) -> Fleet:
-    """Keep an export that can be read, with the mapping that was sent or the one that is proposed for it."""
+    """Save a readable export with the mapping that was sent, or with a proposed one."""
     looks = _looks(call, call["sheet"] or _sheet(call.given.get("mapping", "")))
     name = call["name"] or PurePath(call["export"].path.name).stem
     new = call.database.free_id("fleets", call.who.tenant, name=name)
@@ -96,7 +96,7 @@ def create(call: Call) -> Fleet:
 
 
 def update(call: Call, mapping: str) -> Fleet:
-    """Give the fleet of the address a newer export, a list of clusters, or a mapping; what is not sent stays."""
+    """Replace the export, cluster list or mapping of the requested fleet. Parts that are not sent stay unchanged."""
     fleet = load(call)
     if not (mapping or call.given.get("export") or call.given.get("clusters")):
         raise Refusal(422, "nothing new was sent", "send a file or a mapping")
@@ -132,7 +132,7 @@ def _changed(call: Call, fleet: str, *, mapping: str) -> Fleet:
 
 
 def delete(call: Call) -> None:
-    """Remove the fleet of the address with its files."""
+    """Delete the requested fleet with its files."""
     if not call.database.write("DELETE FROM fleets WHERE tenant = ? AND id = ?", call.who.tenant, call.part("fleet")):
         raise not_found("fleet")
     call.audit(audit.DELETION, f"Deleted the fleet {call.part('fleet')} with its files")
@@ -140,26 +140,26 @@ def delete(call: Call) -> None:
 
 
 def _start_anew(call: Call, fleet: str) -> None:
-    """End the work on a fleet as it was, and have it judged as it is."""
+    """Cancel the reports on the previous state of a fleet, and schedule a new check."""
     source = Source(call.who.tenant, fleet=fleet)
     call.console.end_reports(lambda about: isinstance(about[1], KeptFleet) and about[1].source == source)
     call.console.renewal.wake()
 
 
 def report(call: Call, fleet: Fleet, *, kind: str) -> Report | None:
-    """Return the `check`, `answers`, `forecast` or `plan` of a fleet, or its plan as `LINES`; `None` while it is worked out."""
+    """Return the `check`, `answers`, `forecast` or `plan` of a fleet, or its plan as `LINES`; `None` while it is being computed."""
     return call.console.report(*_work(call, fleet, kind))
 
 
 def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
-    """Have a report worked out unless that has begun, and return how far it has come."""
+    """Start computing a report unless that has already started, and return its progress."""
     return call.console.begin_report(*_work(call, fleet, kind))[1]
 
 
 def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
     until = call.given.get("until") or clock.days_on(clock.today(), FORECAST_DAYS)
     if until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "a forecast goes to a later day")
+        raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
     kept = KeptFleet(
         database=call.console.folder.database,
         tenant=call.who.tenant,

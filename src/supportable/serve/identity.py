@@ -1,4 +1,4 @@
-"""What says which cluster some facts are about: a name for a new deployment, and whether two are probably the same."""
+"""Identifies clusters: proposes a name for a new deployment, and detects two deployments of the same cluster."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ def node_names(deployment: Deployment) -> list[str]:
 
 
 def cluster_name(deployment: Deployment) -> str:
-    """Return what the cluster calls itself, or nothing."""
+    """Return the configured name of the cluster, or an empty string."""
     name = deployment.values.get("cluster.name")
     return name if isinstance(name, str) else ""
 
 
 def name_for(deployment: Deployment) -> str:
-    """Return a name for what files hold: that of the cluster, or what runs and on which nodes."""
+    """Return a name for uploaded facts: the cluster's name, or else the product and its nodes."""
     nodes, names = deployment.listing("nodes").items, node_names(deployment)
     values = {**(nodes[0].values if nodes else {}), **deployment.values}
     runs = [name_of(field, values[field]) for field in ("workload.release", "nodes.os.release") if isinstance(values.get(field), str)]
@@ -32,7 +32,7 @@ def name_for(deployment: Deployment) -> str:
 
 
 def why_alike(new: Deployment, old: Deployment) -> str:
-    """Return why two deployments are probably one cluster; nothing where they are not."""
+    """Return why two deployments are probably the same cluster, or an empty string if they are not."""
     names = {cluster_name(side).casefold() for side in (new, old)}
     if len(names - {""}) > 1:
         return ""

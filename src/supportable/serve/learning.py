@@ -1,4 +1,4 @@
-"""What a request says of a deployment (files, pasted text, plain values, words, answers) -> `Knowledge`, alone or over what was known."""
+"""Reads the facts in a request (files, pasted text, JSON values, a question, answers), and merges them into existing `Knowledge`."""
 
 from __future__ import annotations
 
@@ -28,23 +28,23 @@ FILES = Input(
     "files",
     "Files",
     "files",
-    help="Drop or choose bundles of `supportable collect`, reports, configuration files, zip or tar: up to 256 MB.",
+    help="Bundles from `supportable collect`, reports, configuration files, or zip and tar archives, up to 256 MB.",
 )
-PASTED = Input("pasted", "Or paste what a command printed", "text")
-FACTS = Input("facts", "Facts", "object", help="Plain values in the form of a deployment file.")
+PASTED = Input("pasted", "Or paste command output", "text")
+FACTS = Input("facts", "Facts", "object", help="Values with the structure of a deployment file.")
 _UNREAD_SHOWN = 30
-_FIELD_HINT = "a deployment file gives each value below the name of its field, such as `cluster: {witness: {kind: disk}}`"
+_FIELD_HINT = "in a deployment file, put each value under its field name, such as `cluster: {witness: {kind: disk}}`"
 _FILES_HINT = "send the files that `supportable collect` writes on each node, or a deployment file such as `cluster: {service: Pacemaker}`"
-_NOT_UNDERSTOOD = "# From your question; it counts until you delete this line: "
+_NOT_UNDERSTOOD = "# From your question; it applies until you delete this line: "
 
 
 def sent_knowledge(call: Call) -> tuple[str, Knowledge] | None:
-    """Return how a request tells of a deployment (uploaded, sent, asked) and what it tells; `None` where it tells nothing."""
+    """Return how a request provides facts (uploaded, sent, asked) and the facts, or `None` if it provides none."""
     given = call.given
     files: list[tuple[str, Path | bytes]] = [(upload.name, upload.path) for upload in given.get("files", ())]
     files += [("pasted text", given["pasted"].encode())] if given.get("pasted") else []
     if sum(map(bool, (files, given.get("facts"), given.get("words")))) > 1:
-        raise Refusal(422, "files, facts and words do not go into one request", "send one of them, and add the others afterwards")
+        raise Refusal(422, "files, facts and words cannot be combined in one request", "send one of them, and add the others afterwards")
     if files:
         return "uploaded", read_files(call, files)
     if given.get("facts"):
@@ -57,7 +57,7 @@ def sent_knowledge(call: Call) -> tuple[str, Knowledge] | None:
 
 @contextmanager
 def within_facts() -> Iterator[None]:
-    """Make the JSON pointers of mistakes in `facts` point into the request."""
+    """Prefix the JSON pointers of errors with `/facts`, so that they point into the request."""
     try:
         yield
     except SupportableError as error:
@@ -68,34 +68,34 @@ def within_facts() -> Iterator[None]:
 
 
 def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
-    """Read files in a worker; refuse them, each with its reason, where none says anything."""
+    """Read files in a worker. If none contains facts, reject them with a reason for each."""
     known = knowledge_from(call.console.readers.start(partial(tasks.read_uploads, files)).result())
     reading = known.reading
     if has_facts(reading.deployment) or reading.waivers:
         return known
     unclear = [words for words in reading.deployment.words if not words.fields]
-    why = [Problem(f"`{words.words}` was not understood", Place(words.source.file, words.source.line)) for words in unclear]
+    why = [Problem(f"`{words.words}` was not recognised", Place(words.source.file, words.source.line)) for words in unclear]
     why += [Problem(reason, Place(file)) for file, reason in reading.unread]
     why += [Problem("it contains no facts", Place(file)) for file in reading.silent if file not in {words.source.file for words in unclear}]
-    first = Problem("no fact was read, so nothing was kept", None, _FIELD_HINT if unclear else _FILES_HINT)
+    first = Problem("no facts were found, so nothing was saved", None, _FIELD_HINT if unclear else _FILES_HINT)
     raise with_problems(422, [first, *why[:_UNREAD_SHOWN]])
 
 
 def has_facts(deployment: Deployment) -> bool:
-    """Whether anything is known."""
+    """Whether a deployment has any fact."""
     items = [item for listing in deployment.listings.values() for item in listing.items]
     return bool(_said(deployment) or deployment.unattributed or any(item.facts or not stands_in(item) for item in items))
 
 
 def _said(deployment: Deployment) -> dict[str, Fact]:
-    """Return the facts of the whole, but for what is supposed of a question that names no cluster."""
+    """Return the deployment-level facts, except those assumed for a question that mentions no cluster."""
     return {name: fact for name, fact in deployment.facts.items() if fact.sources != (Source(ASKED, None, "no cluster"),)}
 
 
 def added(old: Knowledge, new: Knowledge, *, machine: str, fewer: bool) -> Knowledge:
-    """Return what is known after new evidence; a waiver takes the place of one for the same clause."""
+    """Merge new evidence into existing facts. A waiver replaces an earlier one for the same rule."""
     before, after = old.reading, new.reading
-    # What was not understood is still not accounted for.
+    # Unrecognised words still apply after new evidence.
     words = (*(word for word in before.deployment.words if not word.fields), *after.deployment.words)
     after = after._replace(deployment=named(after.deployment, before.deployment, machine=machine))
     earlier = matched(before.deployment, after.deployment, fewer=fewer)
@@ -117,7 +117,7 @@ def added(old: Knowledge, new: Knowledge, *, machine: str, fewer: bool) -> Knowl
 
 
 def answered(known: Knowledge, answers: Answers) -> Knowledge:
-    """Return what is known after answers. One about nodes holds for those that lack the fact, and for all where none does."""
+    """Apply answers. An answer about nodes is set on those without a value, or on all if every node has one."""
     if not answers:
         return known
     old = known.reading.deployment
@@ -137,25 +137,25 @@ def answered(known: Knowledge, answers: Answers) -> Knowledge:
 
 
 def renamed(known: Knowledge, name: str) -> Knowledge:
-    """Return what is known under another name."""
+    """Return the same facts under another deployment name."""
     return known._replace(reading=known.reading._replace(deployment=known.reading.deployment._replace(name=name)))
 
 
 def for_case(reading: Reading) -> Reading:
-    """Return a reading as a case takes it: it names what was read."""
+    """Return a reading for a case, which requires at least one source."""
     return reading._replace(read=reading.read or ((ASKED, "console"),))
 
 
 def to_edit(known: Knowledge, file: str) -> str:
-    """Return a deployment file for a form: what was not understood stands in it, and counts until its line is deleted."""
+    """Return a deployment file for editing. Unrecognised words appear as comments, and apply until their line is deleted."""
     left = [word.words for word in known.reading.deployment.words if not word.fields]
     return "".join(f"{_NOT_UNDERSTOOD}{phrase}\n" for phrase in left) + re.sub(r", then: supportable check .*", ".", file, count=1)
 
 
 def edited(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
-    """Return what a deployment file says in place of what was known. A fact that stays the same keeps its source.
+    """Replace the facts with those of an edited deployment file. An unchanged fact keeps its source.
 
-    What such a file does not show stays, too: waivers, other lists than nodes, facts on which sources disagree, and that a list is partial.
+    Anything that the file does not show is preserved: waivers, lists other than nodes, disputed facts, and whether a list is partial.
     """
     before, after = old.reading.deployment, written.reading.deployment
     was, nodes = {item.name: item.facts for item in before.listing("nodes").items}, after.listing("nodes")

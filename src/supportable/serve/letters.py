@@ -15,26 +15,26 @@ from supportable.serve.web.calls import Call, download
 from supportable.serve.web.inputs import Input, worded
 
 PEOPLE = (
-    Input("to", "To", help="A name, a mail address, or both: `Name <address>`."),
-    Input("from", "From", help="Who signs it, written in the same way."),
+    Input("to", "To", help="A name, an email address, or both: `Name <address>`."),
+    Input("from", "From", help="The sender, in the same format."),
 )
 TAKES = (
-    Input("kind", "Which letter", choices=worded(KINDS), help="The latest that is due, where it is empty."),
+    Input("kind", "Letter", choices=worded(KINDS), help="Leave it empty for the latest letter that is due."),
     COMPONENT,
     *PEOPLE,
-    Input("format", "As a file", choices={key: form.name for key, form in FORMS.items()}),
+    Input("format", "Download format", choices={key: form.name for key, form in FORMS.items()}),
 )
 
 
 def letter_of(call: Call, case: CaseFile) -> tuple[Choice, Letter | None]:
-    """Return which letters are due, and the one that is asked for. A page whose form was refused gets it without names."""
+    """Return the letters that are due, and the requested one. After an invalid form, the letter is returned without names."""
     kind, component, sender, recipient = (call.given.get(name, "") for name in ("kind", "component", "from", "to"))
     choice = choose_letter(case, kind, component)
     return choice, write_letter(case, choice.due, person_from(sender), person_from(recipient)) if choice.due else None
 
 
 def as_file(case: CaseFile, choice: Choice, letter: Letter | None, form: str) -> Response:
-    """Return a letter to be saved."""
+    """Return a letter as a download."""
     if letter is None:
         raise Refusal(409, "no such letter is due", " ".join(choice.not_yet))
     reply = download(FORMS[form].write(letter), f"{case.id}-{letter.due.kind}.{FORMS[form].ending}")

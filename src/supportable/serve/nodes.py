@@ -1,6 +1,6 @@
-"""Which node new evidence is about: one that is known, one that a question only counted, or one that somebody has to name.
+"""Matches new evidence to nodes: a known node, a placeholder from a question, or one that the user must name.
 
-No node goes in silence: with it would go whatever was wrong with it.
+A node is never dropped without confirmation, because its problems would disappear with it.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ def node_of(name: str, facts: Mapping[str, Fact]) -> Item:
 
 
 def with_nodes(deployment: Deployment, nodes: Iterable[Item]) -> Deployment:
-    """Return a deployment with other nodes in its list."""
+    """Return the deployment with its list of nodes replaced."""
     return deployment._replace(listings={**deployment.listings, "nodes": deployment.listing("nodes")._replace(items=tuple(nodes))})
 
 
 def stands_in(node: Item) -> bool:
-    """Whether a node was made up for a question that names none."""
+    """Whether a node is a placeholder, created for a question that names no nodes."""
     return re.fullmatch(r"node \d+", node.name) is not None
 
 
@@ -35,27 +35,27 @@ def _key(node: Item) -> str:
 
 
 def named(new: Deployment, old: Deployment, *, machine: str) -> Deployment:
-    """Return new evidence with the name of the machine that it does not name; beside known nodes it needs one."""
+    """Give the unnamed machine in new evidence a name. The name is required if the deployment already has nodes."""
     nodes = new.listing("nodes").items
     if not any(node.name == UNNAMED for node in nodes) or not (machine or old.listing("nodes").items):
         return new
     if not machine:
-        raise Refusal(422, "this does not say which machine it is of", "give the name of the machine with it (`machine`)")
+        raise Refusal(422, "the evidence does not identify its machine", "specify the name of the machine (`machine`)")
     return with_nodes(new, (node._replace(name=machine) if node.name == UNNAMED else node for node in nodes))
 
 
 def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
-    """Return what was known, with each new node in the place of the made-up one that is most like it."""
+    """Return the old deployment with each new node replacing the most similar placeholder."""
     nodes, real = list(old.listing("nodes").items), new.listing("nodes")
     known, seen = set(map(_key, nodes)), set(map(_key, real.items))
     for node in (item for item in real.items if _key(item) not in known):
-        # An unnamed machine is one of a complete list; beside a single new node it may be another.
+        # An unnamed machine must be in a complete list, but it may differ from a single new node.
         free = [node for node in nodes if _key(node) not in seen and (stands_in(node) or (node.name == UNNAMED and real.complete))]
         if free:
             best = min(free, key=lambda candidate: sum(node.values.get(name, value) != value for name, value in candidate.values.items()))
             nodes[nodes.index(best)] = best._replace(name=node.name)
     gone = [node.name for node in nodes if _key(node) not in seen]
     if real.complete and gone and not fewer:
-        hint = "confirm that they have left (`fewer_nodes`); to tell of some nodes only, write `nodes: {partial: true, items: [...]}`"
-        raise Refusal(409, f"this lists all nodes, and these are not among them: {', '.join(gone)}", hint)
+        hint = "confirm their removal (`fewer_nodes`); to describe only some nodes, write `nodes: {partial: true, items: [...]}`"
+        raise Refusal(409, f"the new list of nodes is complete, but does not include: {', '.join(gone)}", hint)
     return with_nodes(old, nodes) if nodes else old

@@ -1,7 +1,8 @@
-"""Packs -> what the pages about policies show, and the rows of their tables that fit some words.
+"""Prepares packs for the policy pages, and searches the rows of their tables.
 
-A row is found by phrases: the name of each value that it holds for (`RHEL 8 or later` has `RHEL 9`), and what its table is about. A number
-belongs to the word before it, so `Exchange 2019` does not find Windows Server 2019. `views/static/search.js` does the same for the site.
+A row matches by phrases: the name of each value that it covers (`RHEL 8 or later` includes `RHEL 9`), and the subject of its table. A
+number belongs to the preceding word, so `Exchange 2019` does not find Windows Server 2019. `views/static/search.js` does the same for the
+static site.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ class Policies(NamedTuple):
     life_cycles: list[LifeCycle]
 
     def clause(self, name: str) -> dict[str, Any]:
-        """Return a clause that `pack_of` has, which may be one about a topic."""
+        """Return a clause or topic clause; its id must be in `pack_of`."""
         pack = self.packs[self.pack_of[name]]
         return next(clause for clause in (*pack["clauses"], *pack["topic_clauses"]) if clause["id"] == name)
 
@@ -46,7 +47,7 @@ def policies_of(packs: Sequence[Pack]) -> Policies:
     """Return packs ready to be shown and searched."""
     plain = {pack.id: pack_values(pack) for pack in packs}
     tables = [_table(pack, matrix, table) for pack in packs for matrix, table in zip(pack.matrices, plain[pack.id]["tables"], strict=True)]
-    # Which product on which system is asked most; of one kind the newest document first.
+    # Tables of products and operating systems are needed most, so they come first; then the newest document.
     tables.sort(key=lambda table: table["published"] or "", reverse=True)
     tables.sort(key=lambda table: sum(not column.startswith(_WHAT_RUNS) for column in table["columns"]))
     pack_of = {clause.id: pack.id for pack in packs for clause in with_all_topics(pack).clauses}
@@ -56,7 +57,7 @@ def policies_of(packs: Sequence[Pack]) -> Policies:
 def _table(pack: Pack, matrix: Matrix, table: dict[str, Any]) -> dict[str, Any]:
     document = pack.document(table["document"])
     about = [issuer_name(pack.issuer), pack.subject, document.title, table["section"], *map(label, matrix.columns)]
-    # A release in a title says nothing of one row.
+    # A release in the title does not apply to every row.
     general = [re.sub(r"\d+", "", text) for text in about]
     rows = [
         {**plain, "phrases": sorted({" ".join(_words(text)) for text in (*general, *_named(row, plain, pack.subject))})}
@@ -81,7 +82,7 @@ def _named(row: Row, plain: dict[str, Any], subject: str) -> Iterator[str]:
     if not any(row.cells):
         yield f"{subject} {row.id}"
     for cell, text in zip(row.cells, plain["cells"], strict=True):
-        # Elsewhere a range is two columns, such as the oldest and the newest domain controller, and neither holds alone.
+        # Elsewhere a range is two columns, such as the oldest and the newest domain controller, and neither applies alone.
         whole = isinstance(cell, Is) or (isinstance(cell, Order) and cell.field.startswith(_WHAT_RUNS))
         if cell is not None and whole and FIELDS[cell.field].kind == "name" and text != "none":
             fitting = (value for value in FIELDS[cell.field].values if holds(cell, value) is TRUE)
@@ -91,7 +92,7 @@ def _named(row: Row, plain: dict[str, Any], subject: str) -> Iterator[str]:
 
 
 def _words(text: str) -> list[str]:
-    """Return the words that count; of a version its first number, for rows name minor releases in ranges."""
+    """Return the significant words. Only the major number of a version is used, because rows give minor releases as ranges."""
     return [word for word in re.findall(r"[^\W_]+", re.sub(r"(?<=\d)(?:\.\d+)+", "", text.lower())) if word not in FILLERS]
 
 
@@ -110,7 +111,7 @@ def _fits(groups: Sequence[set[str]], phrases: Sequence[str]) -> bool:
 
 
 def rows_found(policies: Policies, words: str) -> list[dict[str, Any]]:
-    """Return the tables, other than life cycles, that have rows for these words, with these rows alone; all of them for no words."""
+    """Return the tables, except life cycles, reduced to the rows that match a search. An empty search matches all."""
     groups, tables = _sought(words), (table for table in policies.tables if not table["of_life_cycle"])
     return [{**table, "rows": rows} for table in tables if (rows := [row for row in table["rows"] if _fits(groups, row["phrases"])])]
 
@@ -126,7 +127,7 @@ def phrases_of(cycle: LifeCycle) -> dict[str, list[str]]:
 
 
 def releases_found(policies: Policies, words: str) -> list[tuple[LifeCycle, list[Release]]]:
-    """Return the life cycles that have releases for these words, each with these releases; all of them for no words."""
+    """Return the life cycles, each with the releases that match a search. An empty search matches all."""
     groups, found = _sought(words), []
     for cycle in policies.life_cycles:
         phrases = phrases_of(cycle)

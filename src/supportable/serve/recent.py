@@ -1,4 +1,4 @@
-"""`Recent`: what was worked out lately, so many values at most, for any thread."""
+"""A thread-safe cache of limited size."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ _Value = TypeVar("_Value")
 
 
 class Recent(Generic[_Value]):
-    """Values by key; the one that was not asked for longest goes first."""
+    """A cache that evicts the least recently used value."""
 
     def __init__(self, most: int) -> None:
         self._most, self._lock = most, Lock()
         self._values: OrderedDict[Hashable, _Value] = OrderedDict()
 
     def get(self, key: Hashable, make: Callable[[], _Value]) -> _Value:
-        """Return the value of a key, made once where it is not kept."""
+        """Return the cached value of a key, computing it once if it is missing."""
         with self._lock:
             if key not in self._values:
                 self._values[key] = make()
@@ -28,11 +28,11 @@ class Recent(Generic[_Value]):
             return self._values[key]
 
     def take(self, fits: Callable[[Any], bool]) -> list[_Value]:
-        """Forget the values whose keys fit, and return them."""
+        """Remove and return the values whose keys match."""
         with self._lock:
             return [self._values.pop(key) for key in list(self._values) if fits(key)]
 
     def forget(self, key: Hashable) -> None:
-        """Have the value of a key made anew."""
+        """Remove a key from the cache."""
         with self._lock:
             self._values.pop(key, None)

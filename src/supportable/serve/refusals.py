@@ -1,4 +1,4 @@
-"""An error of the library or the console -> a `Refusal`: its problems, with the HTTP status that fits them."""
+"""Converts errors of the library and the console into a `Refusal`: a list of problems with an HTTP status."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from supportable.errors import CaseConflict, CaseError, Problem, StoreError, Sup
 
 
 class Refusal(SupportableError):
-    """A request is not carried out, and nothing of it is kept."""
+    """A failed request. None of its changes are saved."""
 
     def __init__(self, status: int, message: str, hint: str | None = None) -> None:
         super().__init__(message, None, hint)
@@ -16,7 +16,7 @@ class Refusal(SupportableError):
 
 
 def with_problems(status: int, problems: Iterable[Problem]) -> Refusal:
-    """Return the refusal of several problems at once."""
+    """Return a refusal with several problems."""
     found = tuple(problems)
     made = Refusal(status, found[0].message)
     made.problems = found
@@ -24,8 +24,8 @@ def with_problems(status: int, problems: Iterable[Problem]) -> Refusal:
 
 
 def not_found(what: str) -> Refusal:
-    """Return the refusal for what is not there or another tenant's: the same words for both, which name no neighbour."""
-    return Refusal(404, f"there is no such {what}", "check the address; it may have been deleted")
+    """Return a 404. It is the same for missing objects and those of another tenant, and suggests no similar names."""
+    return Refusal(404, f"{what} not found", "check the address; it may have been deleted")
 
 
 def missing_package(name: str) -> Refusal:
@@ -34,17 +34,17 @@ def missing_package(name: str) -> Refusal:
 
 
 def changed_meanwhile(what: str) -> Refusal:
-    """Return the refusal for a write that rests on an older state."""
-    return Refusal(412, f"the {what} has changed meanwhile, and nothing was saved", "look at what is new, then send it again")
+    """Return the refusal for a write that is based on an outdated state."""
+    return Refusal(412, f"the {what} has changed since you loaded it, so nothing was saved", "review the changes, then try again")
 
 
 def refusal_of(error: SupportableError | OSError) -> Refusal:
-    """Return the refusal that an error stands for."""
+    """Return the refusal that corresponds to an error."""
     match error:
         case Refusal():
             return error
         case OSError():
-            return Refusal(503, f"the data folder cannot be used: {reason_of(error)}", "nothing was kept; look at the disk, then repeat")
+            return Refusal(503, f"the data folder cannot be used: {reason_of(error)}", "nothing was saved; check the disk, then try again")
         case UnknownCase():
             return not_found("case")
         case CaseConflict():

@@ -1,4 +1,4 @@
-"""A folder and an address -> a console that runs until it is told to stop."""
+"""Starts the console's HTTP server, and runs it until it is stopped."""
 
 from __future__ import annotations
 
@@ -44,9 +44,9 @@ def run_server(
         # Uploads are spooled to the disk of the data, not to a folder that may be memory.
         tempfile.tempdir = str(folder.scratch)
         console = Console(folder, question, settings)
-        # A pack with mistakes stops the start, and the first question does not wait for the policies.
+        # Load the policies now, so that an invalid pack fails at startup and the first question is fast.
         console.advisor.ask("SQL Server 2022 on Windows Server 2022")
-        # What is loaded now stays; the command's setting, made for short runs, would collect seldom and long.
+        # Everything loaded so far is permanent. The command's thresholds suit short runs, and would cause rare but long pauses.
         gc.freeze()
         gc.set_threshold(10_000, 10, 10)
         server = uvicorn.Server(_configured(console))
@@ -68,7 +68,7 @@ def _configured(console: Console) -> uvicorn.Config:
         ws="none",
         lifespan="off",
         log_level="warning",
-        access_log=False,  # addresses hold questions, and the secrets of links and calendars
+        access_log=False,  # URLs contain questions, and the secrets of links and calendars
         proxy_headers=False,
         server_header=False,
         limit_concurrency=CONNECTIONS_MAX,

@@ -1,4 +1,4 @@
-"""The history of a deployment as steps: what each changed, which answers still stand, and the steps that undo or merge."""
+"""The history of a deployment: what each step changed, which answers still apply, and the undo and merge operations."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
 STEP = Input("step", "Step", "number", required=True, help="The number of the reading to undo.")
-OTHER = Input("other", "Deployment", required=True, help="The id of a deployment that was only just uploaded; it is deleted.")
+OTHER = Input("other", "Deployment", required=True, help="The id of a newly uploaded deployment, which is deleted after the merge.")
 _ANSWERS_SHOWN, _CANDIDATES = 12, 20
 
 
 class Step(NamedTuple):
-    """A row of the history, and what it changed; the first changes nothing."""
+    """A history row with its changes. The first step has none."""
 
     row: Row
     changes: Sequence[Change]
@@ -52,7 +52,7 @@ def with_changes(call: Call, kept: Kept, rows: Sequence[Row]) -> list[Step]:
 
 
 def standing_answers(call: Call, kept: Kept, rows: Sequence[Row]) -> Iterator[Step]:
-    """Yield the latest answers and corrections that can still be undone, each with what undoing it would take back."""
+    """Yield the latest answers and corrections that can still be undone, each with the changes that undo would revert."""
     for row in islice((row for row in rows if row["how"] in ("answered", "corrected")), _ANSWERS_SHOWN):
         if changes := changes_between(_without_step(call, kept, row["number"]), kept.known):
             yield Step(row, changes)
@@ -64,26 +64,26 @@ def _without_step(call: Call, kept: Kept, number: int) -> Knowledge:
 
 
 def undo(call: Call) -> Kept:
-    """Take back what a step changed, as a new step."""
+    """Revert the changes of a step, as a new step."""
     call.database.begin()
     kept, number = deployments.load(call), call["step"]
     if not 1 < number <= kept.number:
-        raise Refusal(422, f"step {number} cannot be undone", "name a step of the history other than the first")
+        raise Refusal(422, f"step {number} cannot be undone", "specify a step of the history other than the first")
     known = _without_step(call, kept, number)
     if is_same(known, kept.known):
-        raise Refusal(409, f"nothing of step {number} is left to undo", "it was undone already, or later steps have replaced it")
+        raise Refusal(409, f"nothing of step {number} is left to undo", "it was already undone, or later steps have replaced it")
     return deployments.save(call, kept._replace(name=known.reading.deployment.name, known=known), how="undone")
 
 
 def add_waiver(call: Call) -> Kept:
-    """Keep the waiver that a request describes."""
+    """Save the waiver that a request describes."""
     call.database.begin()
     kept = deployments.load(call)
     return deployments.save_changed(call, kept, kept._replace(known=with_waiver(call, kept.known)), how="waived")
 
 
 def matches(call: Call, kept: Kept) -> list[Match]:
-    """Return the deployments that a new one probably repeats; none once it has a history of its own."""
+    """Return the deployments that a new one probably duplicates; none after its second step."""
     deployment = kept.known.reading.deployment
     names = [name for name in (*node_names(deployment)[:_CANDIDATES], cluster_name(deployment)) if name]
     if kept.number > 1 or not names:
@@ -101,13 +101,13 @@ def matches(call: Call, kept: Kept) -> list[Match]:
 
 
 def merge(call: Call) -> Kept:
-    """Add the facts of a new deployment to the one of the address, and delete the new one."""
+    """Add the facts of a new deployment to the requested one, and delete the new one."""
     call.database.begin()
     kept, new = deployments.load(call), deployments.load(call, call["other"])
     if new.id == kept.id:
-        raise Refusal(422, "a deployment cannot be merged into itself", "name the new upload as `other`")
+        raise Refusal(422, "a deployment cannot be merged into itself", "specify the new upload as `other`")
     if new.number > 1:
-        raise Refusal(409, f"“{new.name}” has a history of its own, which would be lost", f"add its files to “{kept.name}” instead")
+        raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"add its files to “{kept.name}” instead")
     known = learning.added(kept.known, new.known, machine=call["machine"], fewer=call["fewer_nodes"])
     if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, kept.id):
         deployments.set_owner(call, kept.id, owner)

@@ -1,4 +1,4 @@
-"""A selection of systems -> a file to be saved. It is written row by row to the disk and sent from there, so no list is held in memory."""
+"""Exports a selection of systems as a file. Rows are written to disk and sent from there, so the list is never held in memory."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ _CHUNK = 1 << 16
 
 
 class _Line:
-    """What `csv.writer` writes to: it hands the line back."""
+    """A target for `csv.writer` that returns each line."""
 
     def write(self, line: str) -> str:
         return line
 
 
 def csv_file(call: Call, chosen: Selection, name: str) -> Response:
-    """Return the systems for a spreadsheet, which needs the mark at the beginning to take them for UTF-8."""
+    """Return the systems as CSV, with the byte order mark that spreadsheets need to detect UTF-8."""
 
     def lines() -> Iterator[str]:
         writer = csv.writer(_Line())
@@ -67,7 +67,7 @@ def _cells(system: System) -> tuple[str, ...]:
 
 
 def spooled(call: Call, pieces: Iterable[str], name: str) -> Response:
-    """Return a download of some texts. A slow reader then holds no lock on the database, and an error comes before the first byte."""
+    """Return a download through a temporary file, so that a slow client holds no database lock and errors precede the first byte."""
     with ExitStack() as stack:
         file = stack.enter_context(tempfile.TemporaryFile(dir=call.console.folder.scratch))
         file.writelines(piece.encode() for piece in pieces)

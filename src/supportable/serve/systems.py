@@ -1,4 +1,4 @@
-"""All systems, saved deployments and rows of fleets alike: the filter in an address -> a `Selection`; and one row of a fleet."""
+"""Saved deployments and fleet rows as one list of systems: filters, paging, and the operations on one row."""
 
 from __future__ import annotations
 
@@ -33,34 +33,34 @@ STATUS = Input(
     "status",
     "Status",
     choices=STATUSES,
-    help="`supported-if` is a yes with conditions. `ended` and `in-support` are open answers that say more.",
+    help="`supported-if` means supported with conditions. `ended` and `in-support` are more specific forms of `open`.",
 )
-OWNER = Input("owner", "Owner", help=f"The whole name; `{NO_OWNER}` for systems without one.")
+OWNER = Input("owner", "Owner", help=f"The full name; `{NO_OWNER}` for systems without one.")
 FLEET = Input("fleet", "Fleet", help="The id of a fleet.")
-CHANGE = Input("change", "Change", choices={kind: kind for kind in KINDS}, help="Systems for which such a change is recorded.")
-RUN = Input("run", "Run", help="Systems whose answer changed in this run of the record of changes.")
+CHANGE = Input("change", "Change", choices={kind: kind for kind in KINDS}, help="Systems with a recorded change of this kind.")
+RUN = Input("run", "Run", help="Systems whose answer changed in this run of the change log.")
 FILTER = (
     STATUS,
-    Input("problem", "Problem", help="The whole text of a finding."),
-    Input("question", "Question", help="The whole text of the first question of an open answer, or of one that no document covers."),
+    Input("problem", "Problem", help="The full text of a problem."),
+    Input("question", "Question", help="The full text of a system's first open question, or of a point that no document covers."),
     Input(
         "product", "Product", help="A product, release, operating system, cluster software or hypervisor, such as `Windows Server 2016`."
     ),
-    Input("ends", "Support ends", help="A day (`2027-01-12`), a month (`2027-01`), a year, or so many days from today (`90d`)."),
-    Input("ending", "What ends", help="The whole text of an end of support."),
+    Input("ends", "Support ends", help="A date (`2027-01-12`), a month (`2027-01`), a year, or a number of days from today (`90d`)."),
+    Input("ending", "End of support", help="The full text of an end-of-support entry."),
     OWNER,
     FLEET,
     Input("kept", "Saved deployments only", "flag"),
-    Input("name", "Name", most=200, help="The beginning of the name, in any case; `*` stands for anything."),
+    Input("name", "Name", most=200, help="The start of the name, ignoring case; `*` matches any text."),
     CHANGE,
     RUN,
-    Input("plan", "Line of a plan", help="With `fleet`: as the fleet's Plan page links to it."),
+    Input("plan", "Line of a plan", help="With `fleet`: the value in the links of the fleet's Plan page."),
 )
-AFTER = Input("after", "The cursor of `next`", most=8_000)
+AFTER = Input("after", "The cursor from `next`", most=8_000)
 
 
 def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
-    """Return the systems that a filter means, by default that of the address. Every selection is made here, from who asks."""
+    """Return the selection for a filter, by default the request's. All selections are built here, so access limits always apply."""
     given: dict[str, Any] = {field.name: (call.given if asked is None else asked).get(field.name) or "" for field in FILTER}
     owner, status, ends = given.pop("owner"), given.pop("status"), given.pop("ends")
     days = days_of(ends) if ends else None
@@ -68,18 +68,18 @@ def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
 
 
 def selected_deployments(call: Call) -> Selection:
-    """Return the saved deployments of the address: `name` is any part of one, and `open` all that programs get as open."""
+    """Return the requested saved deployments. `name` matches any part; `open` includes every status that the API reports as open."""
     chosen = selected(call, {"kept": True, "status": call["status"], "name": call.given.get("name") and f"*{call['name']}"})
     return chosen._replace(statuses=KINDS_OF_OPEN) if call["status"] == OPEN else chosen
 
 
 def filter_of(call: Call) -> dict[str, Any]:
-    """Return the filter of the address, as links carry it on."""
+    """Return the request's filter as query parameters for links."""
     return {field.name: "true" if value is True else value for field in FILTER if (value := call.given.get(field.name))}
 
 
 def days_of(ends: str) -> tuple[str, str]:
-    """Return the first and last day that the filter `ends` means, as bounds for texts.
+    """Return the first and last date of the filter `ends`, as bounds for string comparison.
 
     >>> days_of("2027-02"), days_of("2027")
     (('2027-02-01', '2027-02-31'), ('2027-01-01', '2027-12-31'))
@@ -88,33 +88,33 @@ def days_of(ends: str) -> tuple[str, str]:
         return clock.today(), clock.days_on(clock.today(), int(ends[:-1]))
     if not re.fullmatch(r"[12][0-9]{3}(-(0[1-9]|1[0-2])(-(0[1-9]|[12][0-9]|3[01]))?)?", ends):
         raise Refusal(
-            422, f"`{ends}` is not a day, month or year", "for `ends`, write 2027-01-12, 2027-01, 2027, or 90d for the next 90 days"
+            422, f"`{ends}` is not a date, month or year", "for `ends`, write 2027-01-12, 2027-01, 2027, or 90d for the next 90 days"
         )
     return ends + "0000-01-01"[len(ends) :], ends + "0000-12-31"[len(ends) :]
 
 
 def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
-    """Return what is being judged or could not be, of all or of one fleet; work that has just begun is given a few seconds."""
+    """Return the running and failed checks, for everything or one fleet. Waits a few seconds for work that has just started."""
     found = call.console.renewal.pending(call.who.tenant, wait_s=WAIT_S if wait else 0, database=call.database)
     if call.who.owners is not None:
-        # Progress and errors tell of all owners' fleets and deployments.
+        # Progress and errors would reveal other owners' fleets and deployments.
         return [Pending("", "in progress")] if any(not work.problems for work in found) else []
     return [work for work in found if fleet in ("", work.fleet)]
 
 
 def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], str]:
-    """Return the systems after the cursor of the address, and the cursor of those that follow, if any."""
+    """Return the systems after the request's cursor, and the cursor of the next page, if any."""
     found = list(selection.systems(call.database, chosen, after=from_cursor(call["after"], 3), limit=limit + 1))
     return found[:limit], cursor(*found[limit - 1].place) if found[limit:] else ""
 
 
 def cursor(*place: str) -> str:
-    """Return a place in a list as it stands in an address."""
+    """Encode a position in a list for use in a URL."""
     return urlsafe_b64encode(json.dumps(place).encode()).decode()
 
 
 def from_cursor(text: str, length: int) -> list[str]:
-    """Return what `cursor` was given, nothing for an empty text."""
+    """Decode a cursor; an empty string gives an empty list."""
     if not text:
         return []
     try:
@@ -123,16 +123,16 @@ def from_cursor(text: str, length: int) -> list[str]:
             return place
     except (ValueError, TypeError, RecursionError):
         pass
-    raise Refusal(422, "`after` is no cursor", "follow `next` of the page before")
+    raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page")
 
 
 def path_of(system: System) -> str:
-    """Return the address of the page of a system."""
+    """Return the path of a system's page."""
     return address("deployments", system.deployment) if system.deployment else address("systems", system.id)
 
 
 def load(call: Call) -> System:
-    """Return the system of the address."""
+    """Return the requested system."""
     found = list(selection.systems(call.database, selected(call, {})._replace(ids=(call.part("system"),), every_row=True), limit=1))
     if not found:
         raise not_found("system")
@@ -140,7 +140,7 @@ def load(call: Call) -> System:
 
 
 def knowledge_of(call: Call, system: System) -> Knowledge:
-    """Return what is known of a system; the facts of a row of a fleet have its export as their source."""
+    """Return the facts of a system. For a fleet row, their source is the export."""
     if system.deployment:
         return deployments.load(call, system.deployment).known
     export = fleets.load(call, system.fleet).files["export"][0]
@@ -150,22 +150,22 @@ def knowledge_of(call: Call, system: System) -> Knowledge:
 
 
 def plan(call: Call, system: System) -> tasks.Report | None:
-    """Return the plan for a system, `None` while it is worked out."""
+    """Return the plan for a system, or `None` while it is being computed."""
     until, order = call.given.get("until", ""), bool(call.given.get("order"))
     if until and until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "a plan leads to a later day")
+        raise Refusal(422, f"{until} is not after today", "specify a future date for the plan")
     task = partial(tasks.plan, knowledge_of(call, system).reading, call.console.question(), until=until, path=order)
     return call.console.report(("plan", call.who.tenant, system.id, system.facts, until, order), task)
 
 
 def kept_as(call: Call, system: System) -> str:
-    """Return the id of the deployment that a system is, or that was made of it; empty where there is none."""
+    """Return the id of the system's own deployment or of the one saved from it, or an empty string."""
     found = system.deployment or sources.kept_from(call.database, call.who.tenant, system.id)
     return found if sees_deployment(call.database, call.who, found) else ""
 
 
 def keep(call: Call, system: System) -> str:
-    """Keep a row of a fleet as a deployment, unless that was done before, and return the deployment's id."""
+    """Save a fleet row as a deployment, unless it already was, and return the deployment's id."""
     known = knowledge_of(call, system)
     call.database.begin()
     if found := kept_as(call, system):

@@ -1,4 +1,4 @@
-"""The form of a waiver: what the vendor's letter says -> the waiver, with the vendor and the wording of the rule filled in."""
+"""The waiver form. It takes the details of the vendor's letter, and fills in the vendor and the wording of the rule."""
 
 from __future__ import annotations
 
@@ -12,22 +12,24 @@ from supportable.serve.refusals import with_problems
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
-CLAUSE = Input("clause", "Rule", required=True, help="The id that the finding names.")
+CLAUSE = Input("clause", "Rule", required=True, help="The rule id shown with the problem.")
 FORM = (
     Input("reference", "Reference", required=True, help="The number of the vendor's letter or ticket."),
     Input("approver", "Approved by", required=True, help="Who granted it at the vendor."),
     Input("reason", "Reason", required=True),
     Input("granted", "Granted on", "day", required=True),
-    Input("until", "Valid until", "day", required=True, help="Its last day, in the time zone of this server."),
+    Input("until", "Valid until", "day", required=True, help="The last valid date, in the time zone of this server."),
 )
 
 
 def with_waiver(call: Call, known: Knowledge) -> Knowledge:
-    """Return what is known with the waiver of a request; it replaces one for the same rule."""
+    """Add the waiver of a request to a deployment's facts, replacing any waiver for the same rule."""
     policies, name = call.console.policies, call["clause"]
     clause = policies.clause(name) if name in policies.pack_of else None
     if clause is None or clause["kind"] != "requirement":
-        raise with_problems(422, [Problem(f"`{name}` is not a requirement of any policy", Place("/clause"), "take the rule of a finding")])
+        raise with_problems(
+            422, [Problem(f"`{name}` is not a requirement of any policy", Place("/clause"), "use the rule id of a reported problem")]
+        )
     if call["until"] < call["granted"]:
         raise with_problems(422, [Problem("the waiver ends before it was granted", Place("/until"), "check both dates")])
     until = call["until"] + datetime.fromisoformat(f"{call['until']}T23:59").astimezone().isoformat()[-len("+00:00") :]

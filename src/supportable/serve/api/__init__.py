@@ -1,1 +1,1 @@
-"""The API under `/api/v1`, one file a subject; `openapi` describes it from the same routes."""
+"""The API under `/api/v1`, with one module per subject. `openapi` generates its description from the same routes."""

@@ -15,7 +15,7 @@ FILTER = (Input("kind", "Kind", choices={kind: kind for kind in audit.KINDS}), I
 
 
 def list_audit_entries(call: Call) -> Response:
-    """List sign-ins, refusals, tokens, changes, deletions and exports, the newest first."""
+    """List sign-ins, refusals, tokens, changes, deletions and exports, newest first."""
     limit = call["limit"]
     entries = audit.entries(call.database, call.who.tenant, **{**call.given, "limit": limit + 1})
     following = f"{call.request.url.path}?{urlencode({**call.sent, 'after': entries[limit - 1].id})}" if entries[limit:] else None

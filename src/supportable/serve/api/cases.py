@@ -1,4 +1,4 @@
-"""Cases. Replies to writes hold no names or free texts: they are kept for a day, and what is removed from a case must be gone."""
+"""The API for cases. Responses to writes contain no names or free text: they are stored for a day, and would survive an erasure."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from supportable.serve.web.calls import MEDIA, Call, Route, address
 from supportable.serve.web.inputs import Input
 
 _FILTERS = (
-    Input("owner", "Only those of this owner"),
-    Input("ticket", "Only those with this ticket number"),
-    Input("open", "Only those that are open", "flag"),
-    Input("late", "Only those that wait past the day that was due", "flag"),
+    Input("owner", "Only cases of this owner"),
+    Input("ticket", "Only cases with this ticket number"),
+    Input("open", "Only open cases", "flag"),
+    Input("late", "Only overdue cases", "flag"),
 )
 
 
@@ -38,7 +38,7 @@ def _recorded(call: Call, case: CaseFile) -> Response:
 
 
 def list_cases(call: Call) -> Response:
-    """List cases: whose they are, and what each waits for."""
+    """List cases with their owners and next steps."""
     found = cases.listed(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
     rows = {row.case: {"id": row.case, **row.summary} for row in found}
     return page(call, rows, items=lambda ids: map(rows.get, ids))
@@ -50,7 +50,7 @@ def open_case(call: Call) -> Response:
 
 
 def get_case(call: Call) -> Response:
-    """Get a case with all its entries, and what the policy holds against them."""
+    """Get a case with all its entries and the policy's objections to them."""
     case = cases.load(call)
     body = {
         "case": case_of(case),
@@ -70,7 +70,7 @@ def _duty(standing: Standing, issuer: str) -> dict[str, Any]:
 
 
 def get_next(call: Call) -> Response:
-    """Get what each party must, may and must not do now: what a ticket system shows beside its ticket."""
+    """Get what each party must, may and must not do now, for display in a ticket system."""
     case = cases.load(call)
     step, is_open, issuer = case.next_step(), case.ledger.state.is_open, case.opening["issuer"]
     parties = [
@@ -90,7 +90,7 @@ def get_next(call: Call) -> Response:
 
 
 def get_letter(call: Call) -> Response:
-    """Get the letter that is due, or what would make one due. With `format` it is a file, or 409 where none is due. Nothing is sent."""
+    """Get the letter that is due, or what would make one due. With `format`, download it (409 if none is due). Nothing is sent."""
     case = cases.load(call)
     choice, letter = letters.letter_of(call, case)
     if call["format"]:
@@ -99,20 +99,20 @@ def get_letter(call: Call) -> Response:
 
 
 def add_event(call: Call) -> Response:
-    """Add an entry. An act that the policy does not allow is recorded all the same, with the objections."""
+    """Add an entry. An action that the policy does not allow is still recorded, with the objections."""
     if "if-match" not in call.request.headers:
         raise Refusal(428, "an entry needs `If-Match`", "send the ETag of the case as you last saw it")
     return _recorded(call, cases.add_entry(call, _matching(call.request.headers.getlist("if-match"))))
 
 
 def _matching(fields: list[str]) -> list[str] | None:
-    """Return the receipts that `If-Match` names, `None` for any. A weak tag keeps its `W/`, and so matches nothing (RFC 9110, 13.1.1)."""
+    """Return the receipts in `If-Match`, or `None` for `*`. A weak tag keeps its `W/`, so it never matches (RFC 9110, 13.1.1)."""
     tags = [tag.strip() for tag in ",".join(fields).split(",")]
     return None if tags == ["*"] else [tag.strip('"') for tag in tags]
 
 
 def import_case(call: Call) -> Response:
-    """Keep an exported case, or go on with one that is there."""
+    """Import an exported case, or add its newer entries to the existing case."""
     case = cases.import_case(call)
     return reply({"id": case}, 201, headers=location(call, "cases", case))
 

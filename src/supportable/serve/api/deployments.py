@@ -1,4 +1,4 @@
-"""Questions, and deployments that are kept."""
+"""The API for questions and saved deployments."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ from supportable.serve.web.calls import MEDIA, Call, Route
 from supportable.serve.web.inputs import Input
 
 QUESTION_MAX = 32_000
-"""Questions are answered in the server's own process, so their size bounds its time."""
-_FULL = Input("full", "With the strict verdicts, rule by rule", "flag")
+"""Questions are answered in the server's own process, so the size limit bounds the time that they take."""
+_FULL = Input("full", "Include the strict verdicts, rule by rule", "flag")
 
 
 def _advice(call: Call, advice: Advice) -> dict[str, Any]:
@@ -36,14 +36,16 @@ def _advice(call: Call, advice: Advice) -> dict[str, Any]:
 
 
 def judge(call: Call) -> Response:
-    """Answer a question in words, or about facts. Nothing is kept."""
+    """Answer a question in plain words, or check a set of facts. Nothing is saved."""
     if bool(call["words"]) == bool(call["facts"]):
-        raise Refusal(422, "a question is `words` or `facts`", 'send one of the two, such as {"words": "RHEL 9 cluster on VMware"}')
+        raise Refusal(
+            422, "exactly one of `words` and `facts` is required", 'send one of the two, such as {"words": "RHEL 9 cluster on VMware"}'
+        )
     advisor, answers, as_of = call.console.advisor, answers_of(call), call["as_of"] or None
     if call["words"]:
         return reply(_advice(call, advisor.ask(call["words"], answers=answers, as_of=as_of, rule=call["rule"] or None)))
     if call["rule"]:
-        raise Refusal(422, "`rule` goes with `words`", "send the question as `words`, and facts as `answers`")
+        raise Refusal(422, "`rule` requires `words`", "send the question as `words`, and facts as `answers`")
     with learning.within_facts():
         deployment = deployment_from(call["facts"])
     check_size(len(listing.items) for listing in deployment.listings.values())
@@ -74,7 +76,7 @@ def _whole(call: Call, kept: Kept) -> dict[str, Any]:
 
 
 def list_deployments(call: Call) -> Response:
-    """List the deployments: status, since when, and what ends."""
+    """List the deployments with their status, its start date, and their end-of-support dates."""
     listed: Iterable[str] = deployments.names(call)
     if call["status"]:
         systems.pending(call)
@@ -83,7 +85,7 @@ def list_deployments(call: Call) -> Response:
 
 
 def create_deployment(call: Call) -> Response:
-    """Keep a deployment, from files and text, facts, or words."""
+    """Create a deployment from files and pasted text, from facts, or from a description."""
     kept = deployments.create(call)
     return reply(
         {**_whole(call, kept), "looks_like": [other._asdict() for other in steps.matches(call, kept)]},
@@ -98,7 +100,7 @@ def get_deployment(call: Call) -> Response:
 
 
 def update_deployment(call: Call) -> Response:
-    """Give a deployment another owner; an empty one removes it. This makes no reading."""
+    """Change the owner of a deployment; an empty value removes it. This adds no reading."""
     if "owner" not in call.sent:
         raise Refusal(422, "nothing new was sent", "send `owner`")
     deployments.set_owner(call, call.part("deployment"), call["owner"])
@@ -106,7 +108,7 @@ def update_deployment(call: Call) -> Response:
 
 
 def delete_deployment(call: Call) -> Response:
-    """Delete a deployment with its history. Its cases stay."""
+    """Delete a deployment with its history. Its cases remain."""
     deployments.delete(call)
     return Response(status_code=204)
 
@@ -120,27 +122,27 @@ def _after(call: Call, write: Callable[[Call], Kept]) -> Response:
 
 
 def add_reading(call: Call) -> Response:
-    """Add evidence, answers, one corrected fact or a new name. New facts replace old ones; what changes nothing makes no reading."""
+    """Add evidence, answers, a correction or a new name. New facts replace old ones. If nothing changes, no reading is added."""
     return _after(call, deployments.update)
 
 
 def undo_reading(call: Call) -> Response:
-    """Take back what a reading changed, as a new reading. What later ones changed again stays."""
+    """Revert the changes of a reading, as a new reading. Values that later readings changed again are left alone."""
     return _after(call, steps.undo)
 
 
 def add_waiver(call: Call) -> Response:
-    """Record a vendor's written exception to the rule of a finding."""
+    """Record a vendor's written exception to a rule."""
     return _after(call, steps.add_waiver)
 
 
 def merge_deployment(call: Call) -> Response:
-    """Update a deployment with a new upload that `looks_like` it, and delete that one."""
+    """Merge a new upload into the deployment that it `looks_like`, and delete the upload."""
     return _after(call, steps.merge)
 
 
 def list_readings(call: Call) -> Response:
-    """List the history of a deployment, each reading with what it changed and the answer of its day."""
+    """List the history of a deployment: each reading with its changes and the answer at the time."""
     kept = deployments.load(call)
     rows = {f"{row['number']:09}": row for row in deployments.history(call, kept.id)}
 
@@ -168,23 +170,23 @@ def list_facts(call: Call) -> Response:
 
 
 def get_plan(call: Call) -> Response:
-    """Get the changes after which a deployment is supported, and stays so."""
+    """Get the changes that make a deployment supported and keep it supported."""
     return when_ready(deployments.plan(call, deployments.load(call)))
 
 
 def get_timeline(call: Call) -> Response:
-    """Get a deployment over time."""
+    """Get the support status of a deployment over time."""
     return when_ready(deployments.timeline(call, deployments.load(call)))
 
 
 def get_calendar(call: Call) -> Response:
-    """Get what ends when, for all systems or those of an owner or a fleet, as iCalendar."""
+    """Get the end-of-support dates of all systems, or of one owner or fleet, as iCalendar."""
     return Response(endings.calendar(call), media_type=MEDIA["ics"])
 
 
 _ONE, _TELLING = AT + "/deployments/{deployment}", (NAME, FILES, PASTED, FACTS, ANSWERS)
 _EARLIER = Input("reading", "The number of an earlier reading", "number", default=None)
-_CALENDAR = (Input("token", "A token that may `calendar`"), systems.OWNER, systems.FLEET)
+_CALENDAR = (Input("token", "A token with the right `calendar`"), systems.OWNER, systems.FLEET)
 ROUTES = (
     Route(
         f"POST {AT}/judgements", judge, (WORDS, FACTS, ANSWERS, AS_OF, RULE, _FULL), needs="judge", body_max=QUESTION_MAX, gives="Judgement"

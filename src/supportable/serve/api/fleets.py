@@ -1,4 +1,4 @@
-"""Fleets."""
+"""The API for fleets."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def list_fleets(call: Call) -> Response:
 
 
 def create_fleet(call: Call) -> Response:
-    """Upload an export. Without a mapping one is proposed."""
+    """Upload an inventory export. If no mapping is sent, one is proposed."""
     fleet = fleets.create(call)
     return reply(_whole(fleet), 201, headers=location(call, "fleets", fleet.id))
 
@@ -35,7 +35,7 @@ def get_fleet(call: Call) -> Response:
 
 
 def update_fleet(call: Call) -> Response:
-    """Send a newer export, a list of clusters, or a mapping. What is not sent stays."""
+    """Replace the export, the list of clusters or the mapping. Parts that are not sent stay unchanged."""
     return reply(_whole(fleets.update(call, call["mapping"])))
 
 
@@ -51,17 +51,17 @@ def check_fleet(call: Call) -> Response:
 
 
 def fleet_answers(call: Call) -> Response:
-    """Get a row a cluster with its answer, for a spreadsheet."""
+    """Get the answers as CSV, with one row per cluster."""
     return when_ready(fleets.report(call, fleets.load(call), kind="answers"), "csv")
 
 
 def forecast_fleet(call: Call) -> Response:
-    """Get what the fleet loses, and when."""
+    """Get which clusters lose support, and when."""
     return when_ready(fleets.report(call, fleets.load(call), kind="forecast"))
 
 
 def plan_fleet(call: Call) -> Response:
-    """Get the few changes that help most."""
+    """Get the plan for a fleet: the changes that help the most clusters."""
     return when_ready(fleets.report(call, fleets.load(call), kind="plan"))
 
 

@@ -10,7 +10,7 @@ from supportable.serve.web.calls import API, Call, Route
 
 
 def send_report(call: Call) -> Response:
-    """Send a node's bundle of `supportable collect` as the body. The token names the deployment; the reply has no answer in it."""
+    """Send a node's bundle from `supportable collect` as the body. The token selects the deployment. No answer is returned."""
     return reply(node_reports.receive(call)._asdict())
 
 

@@ -1,6 +1,6 @@
-"""The routes of the API -> its description in OpenAPI 3.1.
+"""Generates the OpenAPI 3.1 document from the routes of the API.
 
-What a route takes is described from the inputs that check it; what it gives stands in `schemas.yaml`, beside the schemas that ship.
+Requests are described by the inputs that validate them. Responses are described in `schemas.yaml` and in the library's JSON schemas.
 """
 
 from __future__ import annotations
@@ -60,19 +60,19 @@ _HEALTH = {
     "parameters": [],
     "responses": {
         "200": {"description": "OK", "content": {"text/plain": {}}},
-        "default": {"description": "It cannot", "content": {"text/html": {}}},
+        "default": {"description": "The database cannot be read", "content": {"text/html": {}}},
     },
 }
 
 
 @cache
 def description() -> dict[str, Any]:
-    """Return the whole document."""
+    """Return the OpenAPI document."""
     paths: dict[str, dict[str, Any]] = {}
     for subject, routes in _SUBJECTS.items():
         for route in routes:
             paths.setdefault(route.path, {})[route.method.lower()] = {"tags": [subject], **_operation(route)}
-    about = "Whether a cluster is supported, what is wrong, and what may be asked in a case. Within v1 fields are added, never removed."
+    about = "Check whether clusters are supported, and track support cases. Within v1, fields may be added but are never removed."
     return {
         "openapi": "3.1.0",
         "info": {"title": "supportable", "version": "1", "description": about},
@@ -90,7 +90,7 @@ def _schemas() -> dict[str, Any]:
         found |= {f"{name}.{part}": definition for part, definition in schema.get("$defs", {}).items()}
         found[name] = {key: value for key, value in schema.items() if key not in ("$id", "$schema", "$defs")}
     found["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(USES)}"}]}
-    about = "The form of a deployment file. It lists identifiers; names that people use, such as `RHEL 9.6` for `os`, are understood too."
+    about = "The structure of a deployment file. It lists identifiers; common names, such as `RHEL 9.6` for `os`, are also accepted."
     return found | {"Facts": {"description": about, **facts_schema()}}
 
 
@@ -109,17 +109,17 @@ def _operation(route: Route) -> dict[str, Any]:
     if route.method == "GET":
         parameters += [{"name": field.name, "in": "query", "required": field.required, "schema": _input(field)} for field in route.takes]
     if route.keeps:
-        about = "The same key and request get the first reply for 24 hours."
+        about = "For 24 hours, repeating a request with the same key returns the first response."
         parameters.append({"name": "Idempotency-Key", "in": "header", "schema": text, "description": about})
     if route.handler is cases.add_event:
-        about = "The ETag of the case, a list that holds it, or `*` for the case as it is."
+        about = "The ETag of the case, a list that contains it, or `*` to skip the check."
         parameters.append({"name": "If-Match", "in": "header", "required": True, "schema": text, "description": about})
     refused = _content("Problem", "application/problem+json")
     responses: dict[str, dict[str, Any]] = {
         str(route.status): {"description": HTTPStatus(route.status).phrase, **_content(route.gives)},
-        **({"202": {"description": "Being worked out: ask again", **_content("Working")}} if route.may_wait else {}),
+        **({"202": {"description": "Still being computed; repeat the request", **_content("Working")}} if route.may_wait else {}),
         **{str(status): {"description": why, **refused} for status, why in refusals_of(route, notes.get("refuses", {})).items()},
-        "default": {"description": "Refused; nothing was kept", **refused},
+        "default": {"description": "The request failed; nothing was saved", **refused},
     }
     for media in route.files:
         responses[str(route.status)]["content"][media] = {}
@@ -128,7 +128,7 @@ def _operation(route: Route) -> dict[str, Any]:
     return {
         "operationId": route.handler.__name__,
         "summary": route.handler.__doc__,
-        "description": f"Needs a token that may `{route.right}`{', for all owners' * route.all_owners}.{needs}",
+        "description": f"Needs a token with the right `{route.right}`{', for all owners' * route.all_owners}.{needs}",
         "parameters": parameters,
         **({"requestBody": {"required": True, "content": _bodies(route, notes)}} if route.method != "GET" and route.takes else {}),
         "responses": responses,
@@ -187,7 +187,7 @@ def _object(takes: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _filled(field: Input) -> dict[str, Any]:
-    """Return what keeps a value from being empty, which counts as not sent."""
+    """Return the schema keywords that forbid an empty value, which the server treats as missing."""
     filled: dict[str, dict[str, Any]] = {"line": _NOT_BLANK, "text": _NOT_BLANK, "object": {"minProperties": 1}, "files": {"minItems": 1}}
     return filled.get(field.kind, {})
 

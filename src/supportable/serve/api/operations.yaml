@@ -1,5 +1,5 @@
-# What the description of the API says of an operation beyond its route: an example of its body, the inputs of which it needs at least
-# one, and its own reasons to refuse. A test sends the examples in this order.
+# OpenAPI details that do not follow from an operation's route: an example body, the inputs of which at least one is
+# required, and its specific errors. A test sends the examples in this order.
 judge:
   example: {words: "RHEL 9 Pacemaker cluster, fencing off", answers: {nodes.virtual: false}}
   any_of: [words, facts]
@@ -12,7 +12,7 @@ create_deployment:
       cluster: {service: pacemaker, fencing_enabled: false}
       nodes: [{name: web1, os: {release: rhel-9, minor_release: 6}}, {name: web2, os: {release: rhel-9, minor_release: 6}}]
   any_of: [files, pasted, facts, words]
-  refuses: {409: "The name is taken, or the console holds as many deployments as it can."}
+  refuses: {409: "The name is taken, or the limit on deployments is reached."}
 update_deployment:
   example: {owner: Fabrikam}
   any_of: [owner]
@@ -23,15 +23,15 @@ add_reading:
   refuses: {409: "The name is taken, or a complete list of nodes lacks a known one and `fewer_nodes` is not set."}
 undo_reading:
   example: {step: 2}
-  refuses: {409: "The reading was undone already, or later ones have replaced all that it changed."}
+  refuses: {409: "The reading was already undone, or later ones have replaced all that it changed."}
 add_waiver:
   example:
     {clause: article-2881341.fencing-enabled, reference: case 1234, approver: Support manager, reason: migration, granted: "2026-01-05", until: "2026-06-30"}
 merge_deployment:
   example: {other: example-2}
-  refuses: {409: "The other deployment has a history of its own, or it lacks a known node and `fewer_nodes` is not set."}
+  refuses: {409: "The other deployment has its own history, or it lacks a known node and `fewer_nodes` is not set."}
 get_plan:
-  refuses: &words {409: "The answer depends on words of its question that were not understood. Turn them into facts, or delete them."}
+  refuses: &words {409: "The answer depends on unrecognised words in its question. Turn them into facts, or delete them."}
 get_timeline:
   refuses: *words
 open_case:
@@ -40,13 +40,13 @@ open_case:
 add_event:
   example: {kind: effort, effort: Restarted the service, outcome: not-resolved}
   refuses:
-    409: The case does not take this entry in its state, for example because it is closed.
+    409: The case does not accept this entry in its current state, for example because it is closed.
     412: "`If-Match` is not the ETag of the case: somebody added an entry meanwhile. Read the case, then send it again."
     428: "`If-Match` is missing."
 packet:
   example: {to: customer}
 get_letter:
-  refuses: {409: "A `format` was asked for, and no letter is due."}
+  refuses: {409: "A `format` was requested, but no letter is due."}
 import_case:
   refuses: {409: "The log is damaged, or it differs from that of the case with the same id."}
 update_fleet:

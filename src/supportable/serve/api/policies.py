@@ -1,4 +1,4 @@
-"""Policies, to be read."""
+"""The read-only API for policies."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from supportable.serve.web.inputs import Input
 
 
 def list_policies(call: Call) -> Response:
-    """List the policies that are applied."""
+    """List the loaded policies."""
     packs = call.console.policies.packs
     return page(
         call, packs, items=lambda ids: ({name: packs[pack][name] for name in ("id", "issuer", "subject", "revision")} for pack in ids)
@@ -23,28 +23,28 @@ def list_policies(call: Call) -> Response:
 
 
 def get_policy(call: Call) -> Response:
-    """Get a policy: its documents, clauses and tables."""
+    """Get a policy with its documents, rules and tables."""
     if call.part("pack") not in call.console.policies.packs:
         raise not_found("policy")
     return reply(call.console.policies.packs[call.part("pack")])
 
 
 def get_clause(call: Call) -> Response:
-    """Get a clause, by the id that a finding names."""
+    """Get a rule by its id."""
     policies, name = call.console.policies, call.part("clause")
     if name not in policies.pack_of:
-        raise not_found("clause")
+        raise not_found("rule")
     return reply({**policies.clause(name), "pack": policies.pack_of[name]})
 
 
 def search_rules(call: Call) -> Response:
-    """Find the rules closest to any text, best first. Search never judges a system."""
+    """Find the rules that best match a text, best first. A search does not check a system."""
     rules = call.console.advisor.search(call["words"], limit=call["limit"], as_of=call["as_of"] or None)
     return reply({"rules": [plain_rule(rule) for rule in rules]})
 
 
 def search_tables(call: Call) -> Response:
-    """Find the rows of the vendors' tables that name some products and releases, as the page of policies does."""
+    """Find the rows of the vendors' tables that mention some products and releases."""
     shown = ("id", "pack", "issuer", "document", "title", "says", "columns")
     tables = [
         {**{name: table[name] for name in shown}, "rows": [{name: row[name] for name in row if name != "phrases"} for row in table["rows"]]}
@@ -54,7 +54,7 @@ def search_tables(call: Call) -> Response:
 
 
 def list_life_cycles(call: Call) -> Response:
-    """Get the releases of each product with their dates and their state on a day; with `words`, only those that fit."""
+    """Get the releases of each product with their dates and their state on a date; with `words`, only matching ones."""
     day = call["as_of"] or clock.today()
     cycles = [
         {
@@ -74,7 +74,7 @@ def list_life_cycles(call: Call) -> Response:
 
 
 _NAMES = SEARCH._replace(help="Products and releases, such as `SQL Server 2019`.")
-_SEARCH = (SEARCH, Input("limit", "At most so many rules", "number", default=10, most=100), AS_OF)
+_SEARCH = (SEARCH, Input("limit", "Maximum number of rules", "number", default=10, most=100), AS_OF)
 ROUTES = (
     Route(f"GET {AT}/rules", search_rules, _SEARCH, needs="judge", gives="Rules"),
     Route(f"GET {AT}/tables", search_tables, (_NAMES,), needs="judge", gives="Tables"),

@@ -1,4 +1,4 @@
-"""The forms of reply that all of the API shares: JSON, problem details (RFC 9457), pages by cursor, reports that take a while."""
+"""Response formats shared by the whole API: JSON, problem details (RFC 9457), cursor paging, and slow reports."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.work.tasks import Report
 
 AT = API + "/{tenant}"
-PAGING = (Input("limit", "Items a page", "number", default=50, most=200), Input("after", "The cursor of `next`", most=2_000))
+PAGING = (Input("limit", "Items per page", "number", default=50, most=200), Input("after", "The cursor from `next`", most=2_000))
 
 
 def reply(value: object, status: int = 200, *, headers: Mapping[str, str] | None = None) -> Response:
@@ -27,12 +27,12 @@ def reply(value: object, status: int = 200, *, headers: Mapping[str, str] | None
 
 
 def location(call: Call, *parts: object) -> dict[str, str]:
-    """Return the header that says where something new is."""
+    """Return the `Location` header for a new resource."""
     return {"location": API + address(call.who.tenant, *parts)}
 
 
 def problem(refusal: Refusal) -> Response:
-    """Return a refusal with all its problems."""
+    """Return a refusal as problem details."""
     body = {"type": "about:blank", "title": HTTPStatus(refusal.status).phrase, "status": refusal.status, "detail": refusal.message}
     headers = {401: {"www-authenticate": "Bearer"}, 503: {"retry-after": "5"}}.get(refusal.status, {})
     body |= {"hint": refusal.hint, "errors": [_error(problem) for problem in refusal.problems], "documentation": f"{API}/openapi.json"}
@@ -46,11 +46,11 @@ def _error(problem: Problem) -> dict[str, Any]:
 
 
 def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterable[object]]) -> Response:
-    """Return the items after a cursor, which is the last key: what comes or goes meanwhile moves no other item."""
+    """Return the items after the cursor. The cursor is the last key, so concurrent inserts and deletes shift no other item."""
     try:
         after = b64decode(call["after"], b"-_", validate=True).decode()
     except ValueError:
-        raise Refusal(422, "`after` is no cursor", "follow `next` of the page before") from None
+        raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page") from None
     left = sorted(key for key in keys if key > after)
     shown, following = left[: call["limit"]], None
     if len(left) > len(shown):
@@ -60,7 +60,7 @@ def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterab
 
 
 def when_ready(report: Report | None, form: str = "json") -> Response:
-    """Return a report, or say that it is being worked out."""
+    """Return a report, or status 202 while it is being computed."""
     if report is None:
-        return reply({"state": "working", "hint": "ask the same address again"}, 202, headers={"retry-after": "1"})
+        return reply({"state": "working", "hint": "repeat the request"}, 202, headers={"retry-after": "1"})
     return Response(report[form], media_type=MEDIA[form])

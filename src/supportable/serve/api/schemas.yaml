@@ -1,4 +1,4 @@
-# What the API gives, as JSON Schema. A reference names a schema of this file, or a part of one that ships (Verdict.answer).
+# The API's responses, as JSON Schema. A reference points to a schema in this file, or to part of a library schema (Verdict.answer).
 Problem:
   type: object
   required: [type, title, status, detail, hint, errors]
@@ -24,8 +24,8 @@ Status: {enum: [supported, limited, not-supported, open, not-covered]}
 Answers:
   type: object
   description: >-
-    Facts by the dotted names of their fields, such as `nodes.os.release`, with the values of `Facts`; null for "nobody knows". A fact about
-    nodes counts for those that lack it, or else for all. `nodes` takes their number.
+    Facts by the dotted names of their fields, such as `nodes.os.release`, with the values of `Facts`; null means unknown. A fact about
+    nodes applies to those without a value, or else to all. `nodes` takes the node count.
   maxProperties: 200
   additionalProperties: {type: [string, integer, boolean, "null"]}
 Judgement:
@@ -37,7 +37,7 @@ Judgement:
     verdicts: {type: array, items: {$ref: "#Verdict.verdict"}}
     question: &question
       type: [object, "null"]
-      description: The most useful question that is left. Send the facts of a choice as `answers`.
+      description: The most useful remaining question. Send the facts of a choice as `answers`.
       required: [text, field, how, why, kind, choices]
       properties:
         text: *text
@@ -46,7 +46,7 @@ Judgement:
         why: *text
         kind: *text
         choices: {type: array, items: {type: object, required: [text, facts], properties: {text: *text, facts: {$ref: "#Answers"}}}}
-    questions: {type: array, items: {<<: *question, type: object, description: "A question that is left; the most useful one comes first."}}
+    questions: {type: array, items: {<<: *question, type: object, description: "A remaining question; the most useful one comes first."}}
 Standing:
   type: object
   required: [id, name, reading, status, headline, conditions, since, endings]
@@ -56,8 +56,8 @@ Standing:
     reading: *number
     status: {$ref: "#Status"}
     headline: *text
-    conditions: {type: array, items: *text, description: What "supported" depends on; empty for a plain yes and for any other status.}
-    since: {type: [string, "null"], description: As far as its readings go back; null where the day is not known.}
+    conditions: {type: array, items: *text, description: What "supported" depends on; empty for unconditional support and for any other status.}
+    since: {type: [string, "null"], description: The date since which it has had this status according to its readings; null if unknown.}
     endings: {type: array, items: {type: object, required: [day, text], properties: {day: *day, text: *text}}}
 Deployment:
   allOf: [{$ref: "#Judgement"}]
@@ -71,18 +71,18 @@ Deployment:
     facts: {$ref: "#Facts"}
     read: {type: array, items: {type: object, required: [file, reader], properties: {file: *text, reader: *text}}}
     unread: {type: array, items: {type: object, required: [file, reason], properties: {file: *text, reason: *text}}}
-    more_unread: {type: integer, description: Files that were not read and are not listed.}
+    more_unread: {type: integer, description: The number of unread files that are not listed.}
     waivers:
       type: array
       items: {type: object, required: [clause, until, counts, why], properties: {clause: *text, until: *text, counts: {type: boolean}, why: *text}}
     changes: {$ref: "#ReadingChanges"}
     looks_like:
       type: array
-      description: Of a new deployment, the earlier ones that are probably the same cluster. `merge` updates one with it.
+      description: For a new deployment, the existing ones that are probably the same cluster. Use `merge` to update one of them.
       items: {type: object, required: [id, name, why], properties: {id: *text, name: *text, why: *text}}
 ReadingChanges:
   type: array
-  description: What a reading changed, in words. `field` is empty for what is no fact; `items` are the nodes, unless it is all.
+  description: What a reading changed, in words. `field` is empty unless it is a fact; `items` are the affected nodes, empty for all.
   items:
     type: object
     required: [what, before, after, field, items]
@@ -99,12 +99,12 @@ FactList:
         properties:
           field: *text
           label: *text
-          value: {type: string, description: In words.}
+          value: {type: string, description: The value as displayed.}
           items: {type: array, items: *text, description: The nodes or other items that have this value; empty for all.}
           origin: {enum: [read, stated, inferred]}
           note: {type: string, description: Why it is inferred or not known.}
           sources: {type: array, items: {type: object, required: [file, line], properties: {file: *text, line: {type: [integer, "null"]}}}}
-          choices: {type: array, items: *text, description: "What `value` of a reading can be; empty for a number, version, date or text."}
+          choices: {type: array, items: *text, description: "The values that a reading accepts as `value`; empty for a number, version, date or text."}
 Reading:
   type: object
   required: [number, at, person, how, name, status, headline, digest]
@@ -121,7 +121,7 @@ Reading:
     can_be_undone: {type: boolean}
 Step:
   type: [object, "null"]
-  description: What a case waits for; null once it is closed.
+  description: The next step of a case; null once it is closed.
   required: [party, words, since, until]
   properties: {party: *text, words: *text, command: *text, since: *text, until: *text}
 CaseRow:
@@ -132,8 +132,8 @@ CaseRow:
     title: *text
     deployment: *text
     issuer: *text
-    answer: {type: [string, "null"], description: The status by the policy of this issuer.}
-    overall: {type: [string, "null"], description: "The status by all vendors, as `check` gives it; `supported-if` for a yes with conditions."}
+    answer: {type: [string, "null"], description: The status under this vendor's policy.}
+    overall: {type: [string, "null"], description: "The status across all vendors, as `check` reports it; `supported-if` means supported with conditions."}
     status: *text
     owner: *text
     priority: *text
@@ -156,7 +156,7 @@ Case:
   properties:
     case:
       type: object
-      description: As `supportable case show --format json` has it.
+      description: The same as in `supportable case show --format json`.
       required: [id, opening, state, receipt, answer, next_step]
       properties: {id: *text, opening: {type: object}, state: {type: object}, receipt: {type: object}, answer: {type: [object, "null"]}, next_step: {$ref: "#Step"}}
     events:
@@ -172,7 +172,7 @@ Duties:
     properties:
       text: *text
       sentence: {type: string, description: The duty as a whole sentence.}
-      replaced: {type: [string, "null"], description: The day on which the vendor replaced its text.}
+      replaced: {type: [string, "null"], description: The date on which the vendor replaced its text.}
       modality: *text
       act: *text
       clause: *text
@@ -197,7 +197,7 @@ Next:
         properties: {party: *text, name: *text, now: {$ref: "#Duties"}, not_yet: {$ref: "#Duties"}, always: {$ref: "#Duties"}}
 Component:
   type: object
-  description: A third party's part of the deployment. Product and maker are empty where nobody named them.
+  description: A third-party component of the deployment. Product and maker are empty if they were not specified.
   required: [id, kinds, noun, party, product, maker]
   properties: {id: *text, kinds: {type: array, items: *text}, noun: *text, party: *text, product: *text, maker: *text, issuer: *text}
 LetterDue:
@@ -210,7 +210,7 @@ Letter:
   type: object
   required: [finding, from, to, subject, body, words, source]
   properties:
-    finding: {type: [string, "null"], description: What the policy holds against the act that an objection is about.}
+    finding: {type: [string, "null"], description: The compliance problem that an objection letter is about.}
     from: {$ref: "#Person"}
     to: {$ref: "#Person"}
     subject: *text
@@ -224,10 +224,10 @@ Letters:
     letter: {oneOf: [{$ref: "#Letter"}, {type: "null"}]}
     others: {type: array, items: {$ref: "#LetterDue"}}
     not_yet: {type: array, items: *text, description: What would make a letter due.}
-ShownStatus: {enum: [supported, supported-if, limited, not-supported, open, ended, in-support, not-covered], description: The status as pages show it and filters take it.}
+ShownStatus: {enum: [supported, supported-if, limited, not-supported, open, ended, in-support, not-covered], description: The status as shown on pages and accepted by filters.}
 Pending:
   type: array
-  description: Fleets (null for the saved deployments) that are being judged, or could not be. Their systems are missing or have earlier answers.
+  description: Fleets (null for the saved deployments) whose check is running or has failed. Their systems are missing or have earlier answers.
   items: {type: object, required: [fleet, progress, errors], properties: {fleet: *maybe, progress: *text, errors: &texts {type: array, items: *text}}}
 System:
   type: object
@@ -251,10 +251,10 @@ System:
     endings: {type: array, items: {type: object, required: [day, text], properties: {day: *day, text: *text}}}
     product: *text
     system: {type: string, description: The operating system.}
-    products: {type: array, items: *text, description: Every name that the filter `product` finds it by.}
+    products: {type: array, items: *text, description: The values of the filter `product` that match it.}
     nodes: *number
     as_of: *day
-    policy: {type: string, description: A digest of the policies and the program that judged it.}
+    policy: {type: string, description: A digest of the policies and the program that checked it.}
     page: {type: string, description: Its path in the console.}
 WholeSystem:
   allOf: [{$ref: "#System"}]
@@ -262,8 +262,8 @@ WholeSystem:
   required: [answer, facts, kept_as]
   properties:
     answer: {$ref: "#Verdict.answer"}
-    facts: {type: object, description: In the form of a deployment file.}
-    kept_as: {type: [string, "null"], description: The deployment that it is or that was made of it.}
+    facts: {type: object, description: With the structure of a deployment file.}
+    kept_as: {type: [string, "null"], description: The id of its own deployment or of the one saved from it.}
 Systems:
   type: object
   required: [items, next, pending]
@@ -298,7 +298,7 @@ Changes:
         type: object
         required: [run, at, fleet, system, name, owner, kind, cause, why, old_status, new_status]
         properties:
-          run: {type: string, description: Shared by the changes of one judging of one fleet or deployment.}
+          run: {type: string, description: Shared by all changes from one check of a fleet or deployment.}
           at: *moment
           fleet: *maybe
           system: *text
@@ -323,22 +323,22 @@ Mapping:
   required: [mapping, rows, key, columns]
   properties:
     mapping: {type: string, description: A name for the mapping.}
-    rows: {enum: [deployment, node], description: What one row is.}
+    rows: {enum: [deployment, node], description: What one row represents.}
     key: {type: [string, array], items: *text, description: "The column, or columns, that name the deployment."}
-    without_key: {enum: [alone, above, left-out], description: What becomes of a machine whose cluster is empty.}
+    without_key: {enum: [alone, above, left-out], description: How to handle a machine without a cluster name.}
     clusters:
       type: object
       description: A second file that says which cluster each machine is in.
       properties: {file: *text, node: *text, cluster: *text}
-    columns: {type: object, additionalProperties: {$ref: "#MappingColumn"}, description: "What each column gives, by its heading."}
+    columns: {type: object, additionalProperties: {$ref: "#MappingColumn"}, description: "The meaning of each column, by heading."}
     complete: {type: object, description: "For each list, when a row names all of its items: `true`, `despite-lost-rows`, `{count: COLUMN}`."}
     labels: {type: [array, object], description: "Columns to group by: a list, or `{LABEL: COLUMN}`. The first is the owner."}
-    leave_out: {type: object, description: "Rows that are not judged: `{COLUMN: [VALUE]}`."}
-    everywhere: {type: object, description: "Facts by field, for where the export says nothing."}
-    names: {type: object, description: "Tables of names: your own, and additions to those that ship."}
+    leave_out: {type: object, description: "Rows to exclude: `{COLUMN: [VALUE]}`."}
+    everywhere: {type: object, description: "Facts by field, used where the export has no value."}
+    names: {type: object, description: "Tables of names: your own, and additions to the built-in ones."}
     csv: {type: object, properties: {delimiter: {type: string, description: "One character, or `tab`."}, encoding: *text}}
     sheet: {type: [string, number], description: The sheet of a workbook.}
-    dates: {type: string, description: "How days are written, such as `DD.MM.YYYY`."}
+    dates: {type: string, description: "The date format, such as `DD.MM.YYYY`."}
 MappingColumn:
   type: [string, object]
   description: The dotted name of a field, or these keys.
@@ -346,21 +346,21 @@ MappingColumn:
     field: {type: string, description: "A field of `Facts`, or `nodes.name`."}
     names: {description: "A table of names, each of which gives several fields, such as `operating-systems`."}
     values: {type: object, description: Words of the export and the values that they stand for.}
-    absent: {description: Words that mean "known not to be there".}
+    absent: {description: Words that mean "known to be absent".}
     unknown: {description: Words that mean "not known"; an empty cell always does.}
-    with: {description: "A column whose text belongs behind each name, such as a version."}
+    with: {description: "A column whose text is appended to each name, such as a version."}
     or: {description: A column that is read where this one is empty.}
-    others: {description: "`ignored` where much of the column is no such name."}
-    item: {description: "With one row a deployment: the number of the node that the column is about, or `all`."}
+    others: {description: "`ignored` if many cells of the column are not such names."}
+    item: {description: "With one row per deployment: the number of the node that the column is about, or `all`."}
     each: {type: string, description: "The list that the column holds, such as `nodes`."}
-    columns: {type: object, additionalProperties: {$ref: "#MappingColumn"}, description: "With `each`: what the keys of its items give."}
+    columns: {type: object, additionalProperties: {$ref: "#MappingColumn"}, description: "With `each`: the meaning of each key of its items."}
 FleetCounts:
   type: [object, "null"]
-  description: How many deployments have each status; null where the fleet has too many different ones to answer.
+  description: How many deployments have each status; null if the fleet has too many different configurations.
   required: [statuses, conditional]
   properties:
     statuses: &fleet_counts {type: object, additionalProperties: *number}
-    conditional: {type: integer, description: How many of the supported ones are so on conditions.}
+    conditional: {type: integer, description: How many of the supported ones have conditions.}
     matters: {$ref: "#FleetFindings"}
     questions: &counted_texts {type: array, items: {type: object, required: [text, deployments], properties: {text: *text, deployments: *number}}}
     not_covered: *counted_texts
@@ -368,7 +368,7 @@ FleetCounts:
     groups: {type: array, items: {type: object, properties: {value: *maybe, statuses: *fleet_counts, conditional: *number}}}
 FleetFindings:
   type: array
-  description: What is wrong or ends, and for how many deployments.
+  description: Problems or end-of-support dates, each with the number of affected deployments.
   items:
     type: object
     required: [text, deployments, keys, groups]
@@ -383,15 +383,15 @@ FleetFindings:
       groups: {type: array, items: {type: object, properties: {value: *maybe, deployments: *number}}}
 FleetReport:
   type: object
-  description: As `supportable fleet check` or `fleet forecast` give it with `--format json`.
+  description: The output of `supportable fleet check` or `fleet forecast` with `--format json`.
   required: [schema, known, deployments, answers, losses, issuers, rows]
   properties:
     schema: {enum: [supportable/fleet/1, supportable/fleet-forecast/1]}
     inventory: *text
-    as_of: {type: string, format: date, description: Of a check.}
+    as_of: {type: string, format: date, description: The date of a check.}
     first: {type: string, format: date, description: The first day of a forecast.}
     until: {type: string, format: date, description: The last day of a forecast.}
-    known: {type: string, format: date, description: Policies published up to this day count.}
+    known: {type: string, format: date, description: Policies published up to this date are used.}
     deployments: *number
     answers: {$ref: "#FleetCounts"}
     ended: {$ref: "#FleetFindings"}
@@ -482,7 +482,7 @@ LifeCycles:
                 state: {enum: [not-out, supported, ends-soon, paid, limited, ended]}
                 periods:
                   type: array
-                  description: What follows regular support, and whether it must be bought.
+                  description: Each period after regular support, and whether it must be bought.
                   items: {type: object, required: [name, until, bought], properties: {name: *text, until: *maybe, bought: {type: boolean}}}
 Rules:
   type: object

@@ -1,4 +1,4 @@
-"""All systems, saved deployments and rows of fleets alike, and the record of their changes."""
+"""The API for systems (saved deployments and fleet rows) and their change log."""
 
 from __future__ import annotations
 
@@ -53,14 +53,14 @@ def _page(call: Call, items: Iterable[object], cursor: str, pending: object) -> 
 
 
 def list_systems(call: Call) -> Response:
-    """List saved deployments and rows of fleets with their answers: the worst first, then by the next end of support."""
+    """List saved deployments and fleet rows with their answers: worst status first, then by the next end of support."""
     chosen, pending = systems.selected(call), _pending(call)
     rows, cursor = systems.page_of(call, selection.narrowed(call.database, chosen), call["limit"])
     return _page(call, map(_plain, rows), cursor, pending)
 
 
 def count_systems(call: Call) -> Response:
-    """Count the systems by status, problem, question, product, end of support and owner. Each text is a value of the filter."""
+    """Count the systems by status, problem, question, product, end of support and owner. Each text can be used as a filter."""
 
     def plain(tallies: Iterable[Tally]) -> list[dict[str, Any]]:
         return [
@@ -77,7 +77,7 @@ def count_systems(call: Call) -> Response:
 
 
 def systems_csv(call: Call) -> Response:
-    """Get the systems for a spreadsheet. While some are being judged the reply is 202."""
+    """Get the systems as CSV. The status is 202 while some are still being checked."""
     chosen = systems.selected(call)
     if any(not work.problems for work in systems.pending(call, call["fleet"])):
         return when_ready(None)
@@ -85,7 +85,7 @@ def systems_csv(call: Call) -> Response:
 
 
 def get_system(call: Call) -> Response:
-    """Get a system with its facts and its whole answer."""
+    """Get a system with its facts and its full answer."""
     system = systems.load(call)
     known = systems.knowledge_of(call, system)
     more = {"answer": deployments.advice_for(call, known).plain(), "facts": values_from(known.reading.deployment)}
@@ -93,7 +93,7 @@ def get_system(call: Call) -> Response:
 
 
 def plan_system(call: Call) -> Response:
-    """Get the changes after which a system is supported, and stays so."""
+    """Get the changes that make a system supported and keep it supported."""
     system = systems.load(call)
     return when_ready(
         deployments.plan(call, deployments.load(call, system.deployment)) if system.deployment else systems.plan(call, system)
@@ -101,13 +101,13 @@ def plan_system(call: Call) -> Response:
 
 
 def keep_system(call: Call) -> Response:
-    """Keep a row of a fleet as a deployment, for which evidence can be added and cases opened. A second call gives the same one."""
+    """Save a fleet row as a deployment, so that evidence and cases can be added. Repeating the call returns the same one."""
     kept = systems.keep(call, systems.load(call))
     return reply({"id": kept}, 201, headers=location(call, "deployments", kept))
 
 
 def list_changes(call: Call) -> Response:
-    """List the answers that changed, the newest first: by new facts, another mapping, newer policies, or the day."""
+    """List the answers that changed, newest first, with the cause: new facts, a new mapping, newer policies, or the date."""
     pending, limit = _pending(call), call["limit"]
     rows = changes.changes(call.database, systems.selected(call), after="".join(systems.from_cursor(call["after"], 1)), limit=limit + 1)
     items = (

@@ -1,1 +1,1 @@
-"""The pages, one file a subject with its templates beside it. Every page is whole without JavaScript."""
+"""The pages, with one module per subject and its templates beside it. Every page works without JavaScript."""

@@ -13,7 +13,7 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import own_origin
 
 _NAME = Input("name", "Purpose", required=True, most=120)
-_MAY = Input("may", "It may", choices=tokens.DESCRIPTIONS, default="read")
+_MAY = Input("may", "Permission", choices=tokens.DESCRIPTIONS, default="read")
 _DAYS = Input("days", "Days until it expires", "number", default=keys.TOKEN_DAYS, most=keys.TOKEN_DAYS_MAX)
 _DEPLOYMENT = Input(
     "deployment", "Deployment", most=120, help="Only for sending evidence. If none has this name, the first report creates it."

@@ -1,4 +1,4 @@
-"""Advice -> what `answer.html.jinja` shows of it, for a question and for a saved deployment alike."""
+"""Prepares the values of `answer.html.jinja`, for both a question and a saved deployment."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from supportable.serve.web.calls import Call, address
 
 
 class Target(NamedTuple):
-    """Where the forms beside facts and questions are sent, with which hidden values; a question is asked again by GET."""
+    """Where the forms beside facts and questions are submitted, and their hidden values. An unsaved question uses GET."""
 
     action: str
     hidden: Mapping[str, object]
@@ -24,7 +24,7 @@ class Target(NamedTuple):
 
 
 def with_forms(assumed: Sequence[Assumed], deployment: Deployment) -> list[tuple[Assumed, list[Form]]]:
-    """Return each assumption once, with the forms that replace it by a fact."""
+    """Return each assumption once, with the forms that replace it with a fact."""
     fields: dict[str, dict[str, None]] = {}
     for entry in assumed:
         fields.setdefault(entry.text, {}).update(dict.fromkeys(entry.fields))
@@ -33,7 +33,7 @@ def with_forms(assumed: Sequence[Assumed], deployment: Deployment) -> list[tuple
 
 
 def answer_values(call: Call, advice: Advice, target: Target | None = None) -> dict[str, Any]:
-    """Return the values of the template, read-only without a `target`; each choice of the next question carries all answers after it."""
+    """Return the template's values, read-only without a `target`. Each choice carries the full set of resulting answers."""
     question, *later = advice.questions or (None,)
     said = [(choice.text, choice.text) for choice in question.choices] if question else []
     others = {waiting.text: Form(waiting) for waiting in reversed(later) if waiting and question and waiting.text != question.text}
@@ -43,10 +43,10 @@ def answer_values(call: Call, advice: Advice, target: Target | None = None) -> d
         "servers": servers_of(advice.judgement.deployment),
         "question": question,
         "later": list(reversed(others.values())),
-        "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*said, ("Nobody knows", None))]
+        "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*said, ("Don't know", None))]
         if question
         else [],
-        "said": SAID._replace(label="Or in your words" if said else SAID.label),
+        "said": SAID._replace(label="Or type an answer" if said else SAID.label),
         "assumptions": with_forms(advice.answer.assumed, advice.judgement.deployment),
         "facts": fact_groups(advice.judgement.deployment, kept=bool(target and target.kept)) if advice.answer.kind == VERDICT else {},
         "sources": list(_sources(call.console.policies, advice)),

@@ -1,4 +1,4 @@
-"""The description of the API as pages for people: all operations, and one page a schema."""
+"""The API reference pages: one for all operations, and one per schema."""
 
 from __future__ import annotations
 

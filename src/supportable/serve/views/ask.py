@@ -1,4 +1,4 @@
-"""The first page: a question and its answer. All that was said stands in the address, so it can be kept, sent and gone back to."""
+"""The home page: a question and its answer. All input is in the URL, so it can be bookmarked, shared and revisited."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def _answered(call: Call) -> dict[str, Any]:
 
 
 def _again(call: Call) -> Response:
-    """Show the answer as it was before what was refused, if there was one."""
+    """After an invalid input, show the previous answer, if there was one."""
     try:
         return _ask(replace(call, given=check_inputs(call.sent, _ASKS, strict=False)))
     except SupportableError:

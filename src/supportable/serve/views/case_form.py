@@ -1,4 +1,4 @@
-"""A case -> the form for its next entry: the kind that was chosen or that the case waits for, with the choices that this case has."""
+"""Builds the form for the next entry of a case: the selected or expected kind of entry, with the choices that apply to the case."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
         instead = [(f"By {names[other]} instead", {"party": other}) for other in parties if other != party and other in names]
     elif kind == "owner" and not call.sent.get("unlisted") and not call.refused:
         fields["owner"] = fields["owner"]._replace(choices={name: name for name in cases.people(call)})
-        instead = [("Somebody who is not listed", {"unlisted": "true"})]
+        instead = [("Someone else", {"unlisted": "true"})]
     offered = [candidate for candidate in kinds if candidate != kind and events.get(candidate, True)]
     others = {
         heading: {candidate: ENTRIES[candidate].title for candidate in offered if _heading(candidate) == heading}
@@ -73,7 +73,7 @@ def _heading(kind: str) -> str:
 
 
 def _with_acts(field: Input, case: CaseFile, party: str) -> Input:
-    """Return the field with the acts of one party: first those that the policy names for this stage of the case or a later one."""
+    """Return the field with one party's actions, starting with those that the policy names for this or a later stage."""
     every = acts_of(party, case.duties, case.component)
     named = [duty.clause.act for side in case.next_acts() if side.party == party for duty in (*side.now, *side.unclear, *side.not_yet)]
     usual = dict.fromkeys(act for act in (field.default, *named) if act in every)
@@ -81,7 +81,7 @@ def _with_acts(field: Input, case: CaseFile, party: str) -> Input:
 
 
 def with_names(field: Input, case: CaseFile) -> Input:
-    """Return a field that calls the component and the parties of a case by their names."""
+    """Return the field with the actual names of the case's component and parties."""
     component = case.component
     choices = {key: component.fill(words) for key, words in field.choices.items()}
     if component.party in choices:

@@ -1,4 +1,4 @@
-"""The pages of cases: my work, one case with what may be done now, and its hand-over."""
+"""The case pages: the list, one case with its current duties and options, its letter, and its hand-over."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ _REMOVAL = {
     "declined": "removal was declined",
     "done": "removed",
 }
-_WITHOUT = {"requested": "a reproduction was asked for", "appears": "the issue appears without it", "gone": "the issue is gone without it"}
+_WITHOUT = {"requested": "a reproduction was requested", "appears": "the issue appears without it", "gone": "the issue is gone without it"}
 
 
 def _list(call: Call) -> Response:
@@ -59,11 +59,11 @@ def _list(call: Call) -> Response:
         if any(sought.casefold() in str(text).casefold() for text in (row.case, *map(row.summary.get, ("title", "ticket", "deployment"))))
     ]
     still = [row for row in every if row.summary["status"] == "open"]
-    # A case that nobody owns is everybody's work.
+    # Cases without an owner are in everybody's list.
     mine = [row for row in still if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
     lists = {"mine": mine, "open": still, "late": [row for row in still if brief.is_late(row.summary, today)], "all": every}
     given = {"show": "mine", "page": 1, "find": "", **call.given}
-    kept = cases.OPENING[0]._replace(label="About which deployment", choices=deployments.names(call))
+    kept = cases.OPENING[0]._replace(label="Affected deployment", choices=deployments.names(call))
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
     return show(
         call,
@@ -112,12 +112,12 @@ def _import(call: Call) -> Response:
 
 
 def _shown(case: CaseFile) -> str:
-    """Return the component that links and forms of a case carry on; none where it has only one."""
+    """Return the component id to pass on in links and forms, or an empty string if the case has only one."""
     return case.component.id if len(case.components) > 1 else ""
 
 
 def _course(view: CaseFile) -> str:
-    """Return what is recorded about one component, in a line."""
+    """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
     said = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _WITHOUT.get(state.without)]
     said += [f"referred to {view.component.vendor}"] if (acts.PROVIDER, view.component.referral) in state.done else []

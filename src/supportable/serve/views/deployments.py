@@ -1,4 +1,4 @@
-"""The pages of evidence and deployments."""
+"""The pages for uploading evidence and for one deployment."""
 
 from __future__ import annotations
 
@@ -26,7 +26,11 @@ from supportable.serve.work import tasks
 _READING = Input("reading", "Reading", "number", default=None)
 _NOTHING, _MERGING = "nothing", (MACHINE, FEWER)
 _WRITTEN = Input(
-    "written", "Deployment file", "text", required=True, help="Write names as you would say them. What you delete is no longer known."
+    "written",
+    "Deployment file",
+    "text",
+    required=True,
+    help="Use the usual names of products and releases. A fact that you delete becomes unknown.",
 )
 
 
@@ -43,7 +47,7 @@ def _create(call: Call) -> Response:
 
 
 def in_frame(call: Call, kept: Kept) -> dict[str, Any]:
-    """Return what every tab of a deployment begins with: its name, today's answer, and what the last form changed."""
+    """Return the values that every tab of a deployment needs: its name, today's status, and what the last form changed."""
     standing = next(iter(deployments.standings(call, [kept.id])), None)
     if standing is None:
         raise not_found("deployment")
@@ -67,7 +71,7 @@ def _one(call: Call, deployment: str = "") -> Response:
     kept = deployments.load(call, deployment)
     history = deployments.history(call, kept.id)
     called = {row["name"] for row in history}
-    # A case names its deployment; one from before this was kept is about another of that name.
+    # A case refers to its deployment by name. One opened before this deployment was saved is about another with that name.
     own = [
         case_row
         for case_row in cases.listed(call)
@@ -82,7 +86,7 @@ def _one(call: Call, deployment: str = "") -> Response:
 
 
 def _saving(write: Callable[[Call], Kept], tab: str = "") -> Handler:
-    """Return the handler of a form that may add a step; it leads back to the form's tab, which says what changed."""
+    """Return a handler for a form that may add a step. It redirects to the form's tab, which shows what changed."""
 
     def handle(call: Call) -> Response:
         before = deployments.load(call).number
@@ -93,7 +97,7 @@ def _saving(write: Callable[[Call], Kept], tab: str = "") -> Handler:
 
 
 def _again(call: Call) -> Response:
-    """Show the tab whose form was refused."""
+    """Show the tab of a form again after an error."""
     back = call.sent.get("back")
     return _TABS[back](call) if isinstance(back, str) and back in _TABS else _one(call)
 
@@ -119,7 +123,7 @@ def _waivers(call: Call) -> Response:
     kept = deployments.load(call)
     advice, policies = deployments.advice_for(call, kept.known), call.console.policies
     findings = list({finding.clause: finding for finding in advice.answer.findings if finding.clause in policies.pack_of}.values())
-    # Several rules can find the same fault, and each needs its own waiver.
+    # Several rules can report the same problem, and each needs its own waiver.
     asked = {finding.text for finding in findings if finding.clause == call.sent.get("clause")}
     shown = [finding for finding in findings if finding.text in asked] or findings
     named = (*(finding.clause for finding in findings), *(waiver.clause for waiver in kept.known.reading.waivers))
@@ -128,7 +132,7 @@ def _waivers(call: Call) -> Response:
         "findings": shown,
         "only": len(shown) < len(findings),
         "says": {name: policies.clause(name)["says"] for name in named if name in policies.pack_of},
-        "fields": (FILES._replace(label="File of waivers", help=""), PASTED._replace(label="Or paste it")),
+        "fields": (FILES._replace(label="Waiver file", help=""), PASTED._replace(label="Or paste it")),
     }
     return show(call, "deployment_waivers", form=waivers.FORM, **values, **in_frame(call, kept))
 

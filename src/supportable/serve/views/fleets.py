@@ -1,4 +1,4 @@
-"""The pages of fleets: upload an export, mend its mapping, and read the answer, the forecast and the changes that help most."""
+"""The fleet pages: upload an export, correct its mapping, and view the answer, the forecast and the plan."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ from supportable.serve.web.calls import Call, Handler, Route
 from supportable.serve.web.inputs import Input, check_inputs
 from supportable.serve.work.fleet_plan import LINES
 
-_NEW = (EXPORT._replace(required=True), NAME._replace(help="That of the file, where it is empty."), SHEET)
+_NEW = (EXPORT._replace(required=True), NAME._replace(help="Leave it empty to use the file name."), SHEET)
 _HEADLINES = (
     ("not-supported", "is not supported", "are not supported"),
     ("limited", "has limited support", "have limited support"),
     ("ended", "is past the end of support unless it was extended", "are past the end of support unless it was extended"),
-    ("open", "cannot be judged until more is known", "cannot be judged until more is known"),
+    ("open", "needs more information", "need more information"),
 )
 _WORKING = {
     "check": "Writing the full report",
@@ -55,7 +55,7 @@ def _state(fleet: Fleet) -> str:
 def _mapping(call: Call) -> Response:
     fleet = fleets.load(call)
     if call.sent.get("form") == "mapping" and call.sent.get("state") != _state(fleet):
-        # Its fields are numbered: what was entered for another mapping would land in the wrong ones.
+        # The fields are numbered, so values entered for another mapping would end up in the wrong ones.
         call.sent = {}
     text = MAPPING._replace(default=fleet.mapping)
     return show(call, "fleet_mapping", fleet=fleet, settings=settings_of(fleet), preview=preview_of(fleet), state=_state(fleet), text=text)
@@ -66,7 +66,7 @@ def _mend(call: Call) -> Response:
     fleet = fleets.load(call)
     if call["state"] != _state(fleet):
         raise changed_meanwhile("fleet")
-    # A name that was emptied is empty, not as it was.
+    # A cleared text field must stay empty, and not fall back to its previous value.
     takes = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
     mapping = call["mapping"] if "mapping" in call.sent else mended(fleet, check_inputs(call.sent, takes, strict=False))
     return go_to("fleets", fleets.update(call, mapping).id)
@@ -86,7 +86,7 @@ def _delete(call: Call) -> Response:
 
 
 def _refreshing(reply: Response, pending: Sequence[Pending]) -> Response:
-    """Have a page load again while its fleet is being judged; that needs no script."""
+    """Make a page reload while its fleet is being checked, without JavaScript."""
     if any(not work.problems for work in pending):
         reply.status_code, reply.headers["refresh"] = 202, "2"
     return reply
@@ -103,7 +103,7 @@ def _answer(call: Call) -> Response:
     values["problems"] = overview.problems(call, chosen)
     values["owners"] = overview.worst_first(selection.by_owner(database, chosen))
     if values["counts"] and not values["pending"] and clock.day_of(fleet.at) == clock.today():
-        # The next tab after an upload takes longest, so it begins now; where the workers are busy, when it is opened.
+        # The plan is the slowest tab, so start it right after an upload. If the workers are busy, it starts when it is opened.
         with suppress(Refusal):
             fleets.begin_report(call, fleet, kind=LINES)
     reply = show(call, "fleet", fleet=fleet, questions=selection.by_term(database, chosen, QUESTION), **values)
@@ -124,7 +124,7 @@ def _forecast(call: Call) -> Response:
     fleet = fleets.load(call)
     values, asked, until = overview.progress(call, fleet.id), {"fleet": fleet.id}, call.given.get("until")
     chart = overview.chart(call, systems.selected(call, asked)._replace(days=("", until) if until else None))
-    field = UNTIL._replace(help="If it is empty, this page shows all ends, and a saved report the next three years.")
+    field = UNTIL._replace(help="If it is empty, this page shows all dates, and a saved report covers three years.")
     return _refreshing(show(call, "fleet_forecast", fleet=fleet, chart=chart, asked=asked, until=field, **values), values["pending"])
 
 

@@ -1,4 +1,4 @@
-"""What every page shares: templates, navigation, style, and how a report of the library or a refusal is shown in it."""
+"""Code shared by all pages: templates, static files, and the display of library reports and errors."""
 
 from __future__ import annotations
 
@@ -73,32 +73,32 @@ def _templates() -> Environment:
 
 
 def _day(day: str) -> str:
-    """Return a day in words; of some documents only the month or the year is known."""
+    """Format a date. For some documents only the month or the year is known."""
     return day_in_words(day) if is_day(day) else day
 
 
 def render(template: str, /, **values: Any) -> str:
-    """Return a page; by default for nobody who is signed in."""
+    """Render a page, by default for a visitor who is not signed in."""
     return "".join(render_pieces(template, **values))
 
 
 def render_pieces(template: str, /, **values: Any) -> Iterator[str]:
-    """Yield a page piece by piece."""
+    """Render a page as a stream of strings."""
     given = {"who": None, "refused": None, "sent": {}, "site": False, "style": "", "here": "", "allowed": lambda *_: False, **values}
     return _templates().get_template(f"serve/views/{template}.html.jinja").generate(given)
 
 
 def show(call: Call, template: str, /, **values: Any) -> Response:
-    """Return a page for a call; where its form was refused, with the problems and all that was typed."""
+    """Render a page for a call. After an invalid form, it shows the problems and the entered values."""
     here = call.request.scope["raw_path"].decode("latin-1")
     text = render(template, who=call.who, refused=call.refused, sent=call.sent, here=here, allowed=cache(call.allowed), **values)
     return HTMLResponse(text, call.refused.status if call.refused else 200)
 
 
 def show_report(call: Call, report: Report | None, *, template: str, name: str, **values: Any) -> Response:
-    """Return a report of the library inside a page, or to be saved; while it is worked out, a page that asks again.
+    """Return a library report inside a page or as a download; while it is being computed, return a page that reloads.
 
-    A report stands alone and has escaped all that it shows, so its own tags say where its parts are.
+    A report is a standalone page that escapes all its content, so its own tags reliably delimit its parts.
     """
     values |= {"formats": [form for form in report or () if form in MEDIA], "parts": None}
     if report is None:
@@ -118,13 +118,13 @@ def show_report(call: Call, report: Report | None, *, template: str, name: str, 
 
 
 def go_to(*parts: object, **query: object) -> Response:
-    """Return the reply to a form that was carried out: the page to see next."""
+    """Return the redirect that follows a successful form."""
     return RedirectResponse(address(*parts, **query), 303)
 
 
 @cache
 def static_file(name: str) -> bytes:
-    """Return a file that pages load; the style sheet goes on from that of the reports."""
+    """Return a static file. The console's style sheet extends that of the reports."""
     shared = _templates().get_template("pages/style.css.jinja").render() if name == "console.css" else ""
     files = (name, "facts.css") if name == "console.css" else (name,)
     return shared.encode() + b"".join((Path(__file__).parent / "static" / file).read_bytes() for file in files)
@@ -132,7 +132,7 @@ def static_file(name: str) -> bytes:
 
 @cache
 def _stamp() -> str:
-    """Return what makes the addresses of static files new when one of them changes."""
+    """Return a hash of the static files, which makes browsers reload them when one changes."""
     return sha256(b"".join(map(static_file, _STATIC))).hexdigest()[:10]
 
 

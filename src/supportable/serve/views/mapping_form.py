@@ -1,7 +1,7 @@
-"""The mapping of a fleet -> fields of a form; and what was entered -> the mapping.
+"""Converts a fleet's mapping into form fields, and the submitted form back into a mapping.
 
-In: the mapping as YAML, the proposed one with its offers (keys behind `#`), and the columns. Out: inputs, or YAML. Only what somebody
-changed is changed: whatever the form cannot show stays as it is. Comments do not.
+The fields come from the current mapping, the suggestions in the proposed one (keys commented out with `#`), and the export's columns. Only
+values that the user changed are rewritten, so settings that the form cannot show are preserved. Comments are lost.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from supportable.serve.web.inputs import Input
 
 TOPICS_OFFERED, FIELDS_OFFERED = 20, 4
 COLUMNS_SHOWN, NAMES_SHOWN = 150, 200
-_AS_WRITTEN = "(as in the text)"
+_AS_WRITTEN = "(as in the YAML)"
 _TABLES = {
     "operating-systems": "operating system, with its version",
     "products": "application, with its version",
@@ -39,19 +39,19 @@ _USUAL = {
     "workload.service_pack": "service pack of the application",
     "workload.edition": "edition of the application",
 }
-"""Offered for every column, beside the name of the machine and the tables. All other fields stand in one list, once."""
+"""Offered for every column, with the machine name and the name tables. All other fields appear once, in a separate list."""
 _ANOTHER = "another"
 _EVERYWHERE = {
     "cluster.service": ("Cluster software", "Such as WSFC or Pacemaker; only if every row is in a cluster."),
-    "nodes.os.extended_support": ("Support bought for systems past their end", "`none`, or such as ESU, ELS, LTSS."),
-    "workload.extended_support": ("Support bought for applications past their end", "`none`, or such as ESU."),
+    "nodes.os.extended_support": ("Extended support for operating systems", "`none`, or such as ESU, ELS, LTSS."),
+    "workload.extended_support": ("Extended support for applications", "`none`, or such as ESU."),
 }
 _OF_NODES = ("operating-systems", "hypervisors", "domain-roles", "nodes.")
 _OFFER = re.compile(r"(?m)^# ((?:complete|leave_out|everywhere): .*?)(?:   # (.*))?$")
 
 
 class Setting(NamedTuple):
-    """An input, the part of the page that it stands in, the keys that lead to what it changes, and what a choice or a tick puts there."""
+    """An input, its section of the page, the path of keys that it changes, and the value that each choice writes there."""
 
     input: Input
     part: str
@@ -60,11 +60,11 @@ class Setting(NamedTuple):
 
 
 class _Quoted(str):
-    """A text that was written in quotes: `"none"` is not `none`."""
+    """A string that was written in quotes: `"none"` differs from `none`."""
 
 
 class _Writer(yaml.SafeDumper):
-    """Writes texts as the strict reader takes them: `true` and `2019` stay without quotes."""
+    """Writes strings as the strict reader expects them: `true` and `2019` stay unquoted."""
 
     yaml_implicit_resolvers: ClassVar[Any] = {}  # type: ignore[misc]
 
@@ -88,7 +88,7 @@ def _read(text: str) -> dict[str, Any]:
 
 
 def settings_of(fleet: Fleet) -> list[Setting]:
-    """Return all that the form asks, each with what the mapping says now."""
+    """Return all fields of the form, each with its current value in the mapping."""
     mapping, columns = _read(fleet.mapping), fleet.looks["columns"]
     found = [
         *_rows(mapping, columns),
@@ -102,13 +102,13 @@ def settings_of(fleet: Fleet) -> list[Setting]:
 
 
 def preview_of(fleet: Fleet) -> Mapping[str, Any] | None:
-    """Return the clusters that the key of the mapping makes of the first rows; `None` where it puts no rows together."""
+    """Return the clusters that the mapping's key forms from the first rows, or `None` if it groups no rows."""
     key = _read(fleet.mapping).get("key")
     return next((preview for preview in fleet.looks.get("previews", ()) if preview["key"] in (key, [key])), None)
 
 
 def _chosen(title: str, now: Any, *, options: Mapping[str, tuple[str, Any]], about: str = "") -> tuple[Input, dict[str, Any]]:
-    """Return a choice among options, each with its words and what it puts into the mapping."""
+    """Return a choice input, and the value that each option writes into the mapping."""
     default = next((key for key, (_, value) in options.items() if value == (now or None)), _AS_WRITTEN)
     choices = {**({_AS_WRITTEN: _AS_WRITTEN} if default == _AS_WRITTEN else {}), **{key: words for key, (words, _) in options.items()}}
     return Input("", title, choices=choices, default=default, help=about), {key: value for key, (_, value) in options.items()}
@@ -119,7 +119,7 @@ def _rows(mapping: Mapping[str, Any], columns: Mapping[str, Any]) -> Iterator[Se
     for key, title, options in (
         ("rows", "One row is", {"node": ("a machine", "node"), "deployment": ("a whole cluster", "deployment")}),
         ("key", "The column that names the cluster", named),
-        ("labels", "Count by", {name: (words, [value]) for name, (words, value) in named.items()}),
+        ("labels", "Group by", {name: (words, [value]) for name, (words, value) in named.items()}),
     ):
         now = mapping.get(key)
         several = {"now": (" and ".join(now), now)} if isinstance(now, list) and (len(now) > 1 or key == "key") else {}
@@ -138,7 +138,7 @@ def _clusters(mapping: Mapping[str, Any], fleet: Fleet) -> Iterator[Setting]:
 def _offers(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
     offers = _OFFER.findall(proposed)
     if "cluster-services" not in proposed and "cluster.service" not in proposed:
-        # A list of machines is not asked for it, but this form can give it clusters.
+        # The proposal omits this for a list of machines, but the form can group them into clusters.
         offers.insert(0, ("everywhere: {cluster.service: WSFC}", ""))
     for written, why in offers:
         for key, name, value in ((key, *pair) for key, table in _read(written).items() for pair in table.items()):
@@ -154,7 +154,7 @@ def _offers(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
 
 
 def _names(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
-    """Yield the mapping's own names, after those that only a newer export has."""
+    """Yield the custom names of the mapping, preceded by those that only a newer export contains."""
     new, own = (
         {(table, name): meant for table, names in (source.get("names") or {}).items() for name, meant in (names or {}).items()}
         for source in (_read(proposed), mapping)
@@ -184,7 +184,7 @@ def _columns(mapping: Mapping[str, Any], columns: Mapping[str, list[str]]) -> It
 
 
 def _another(columns: Mapping[str, list[str]]) -> Iterator[Setting]:
-    """Yield the two choices by which any column gives any field."""
+    """Yield the two inputs that map any column to any field."""
     named = {f"c{number}": (name, _Quoted(name)) for number, name in enumerate(columns)}
     for key, title, options in (("column", "The column", named), ("field", "gives the field", _fields())):
         field, puts = _chosen(title, None, options={"-": ("none", None), **options})
@@ -196,14 +196,14 @@ def _fields() -> dict[str, tuple[str, Any]]:
 
 
 def _fields_for(column: str, now: object, fields: Mapping[str, Any]) -> list[str]:
-    """Return the field that a column gives now, and those that are called like it."""
+    """Return the field that a column is mapped to, and the fields with similar names."""
     words = joined(column)
     near = [name for name in fields if len(words) > 3 and (words in joined(label(name)) or joined(label(name)) in words)]
     return [*([now] if isinstance(now, str) and now in fields else []), *sorted(near, key=len)[:FIELDS_OFFERED]]
 
 
 def _topics_for(column: str, now: object) -> list[str]:
-    """Return the topics that are offered for a column: all of them, beside each column, would be most of the page."""
+    """Return the topics to offer for a column. Listing all of them for every column would fill most of the page."""
     words = joined(column)
     near = [
         name
@@ -214,7 +214,7 @@ def _topics_for(column: str, now: object) -> list[str]:
 
 
 def _fit(mapping: dict[str, Any], fleet: Fleet) -> None:
-    """Add what follows from the choices: the name of the list of clusters, and that a cluster's row speaks of all its nodes."""
+    """Add the settings that the choices imply: the name of the cluster list, and that a cluster's row applies to all its nodes."""
     if "clusters" in mapping and "clusters" in fleet.files:
         columns = {key: cluster for key, cluster in mapping["clusters"].items() if key != "file"}
         mapping["clusters"] = columns and {"file": _Quoted(fleet.files["clusters"][0]), **columns}
@@ -227,7 +227,7 @@ def _fit(mapping: dict[str, Any], fleet: Fleet) -> None:
 
 
 def _follow_key(mapping: dict[str, Any], before: Mapping[str, Any]) -> None:
-    """Fit the mapping to another key, or to a new list of clusters: no machine is lost, and the old key no longer names a cluster."""
+    """Adapt the mapping to a new key or cluster list, so that no machine is lost and the old key no longer names a cluster."""
     rules = mapping.get("columns") or {}
     given = {name: rule.get("field") if isinstance(rule, dict) else rule for name, rule in rules.items()}
     machine = next((name for name, field in given.items() if field == "nodes.name"), None) if mapping.get("rows") == "node" else None
@@ -244,7 +244,7 @@ def _follow_key(mapping: dict[str, Any], before: Mapping[str, Any]) -> None:
 
 
 def mended(fleet: Fleet, entered: Mapping[str, Any]) -> str:
-    """Return the mapping with what was changed in the form."""
+    """Return the mapping with the changes from the form."""
     changed = [setting for setting in settings_of(fleet) if entered[setting.input.name] != setting.input.default]
     mapping = _read(fleet.mapping)
     for setting in changed:

@@ -1,4 +1,4 @@
-"""A selection of systems -> what the first page, the page of a fleet and the calendar show of it (`system_parts.html.jinja`)."""
+"""Summarises a selection of systems for the home page, a fleet's page and the calendar (`system_parts.html.jinja`)."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _YEARS_MAX, _LABELS_MAX = 12, 6
 
 
 class End(NamedTuple):
-    """An end of support: `share` is how far along the axis it lies, in percent; it has its `systems` where they are few, else `owners`."""
+    """An end of support. `share` is its position on the axis in percent. It lists `systems` if there are few, else `owners`."""
 
     tally: Tally
     days: int
@@ -31,7 +31,7 @@ class End(NamedTuple):
 
 
 class Chart(NamedTuple):
-    """Ends on an axis from today, with the place of each new year on it, and how many later ends are left out."""
+    """End-of-support dates on an axis from today, the position of each new year, and the number of later dates omitted."""
 
     ends: list[End]
     years: list[tuple[int, float]]
@@ -39,7 +39,7 @@ class Chart(NamedTuple):
 
 
 def chart(call: Call, chosen: Selection, *, most: int = 0, detailed: int = 0) -> Chart:
-    """Return the next `most` ends, or all; the first `detailed`, or all, say whom they concern."""
+    """Return the next `most` dates, or all. The first `detailed`, or all, list the affected systems or owners."""
     every = selection.by_term(call.database, chosen, END)
     shown, today = every[: most or None], date.fromisoformat(clock.today())
     last = min(int(shown[-1].day[:4]) if shown else 0, today.year + _YEARS_MAX)
@@ -58,12 +58,12 @@ def chart(call: Call, chosen: Selection, *, most: int = 0, detailed: int = 0) ->
 
 
 def worst_first(tallies: Sequence[Tally]) -> list[Tally]:
-    """Return owners, those with most of the worst status first."""
+    """Sort owners, starting with those who have the most systems in the worst status."""
     return sorted(tallies, key=lambda tally: [-tally.statuses.get(status, 0) for status in STATUSES])
 
 
 def problems(call: Call, chosen: Selection) -> list[Tally]:
-    """Return what is wrong: first what surely ends support, which no system with a better status has; then the most frequent."""
+    """Return the problems: first those that occur only in systems with the worst status, then the most frequent."""
     return sorted(selection.by_term(call.database, chosen, PROBLEM), key=lambda tally: max(map(list(STATUSES).index, tally.statuses)))
 
 
@@ -77,7 +77,7 @@ def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any
 
 
 def standing(call: Call, asked: Mapping[str, str], *, ends: int) -> dict[str, Any]:
-    """Return how the systems of a filter stand: their statuses, what ends, and what changed."""
+    """Return the statuses, end-of-support dates and recent changes of the systems that match a filter."""
     chosen = systems.selected(call, asked)
     soon = selection.statuses(call.database, systems.selected(call, {**asked, "ends": f"{systems.SOON_DAYS}d"}))
     return {
@@ -90,10 +90,10 @@ def standing(call: Call, asked: Mapping[str, str], *, ends: int) -> dict[str, An
 
 
 def overview(call: Call) -> dict[str, Any]:
-    """Return what the first page shows below the question box. It waits for nothing."""
+    """Return the values below the question box of the home page, without waiting for running checks."""
     found = {**progress(call, wait=False), **standing(call, {}, ends=6)}
     wrong = selection.by_term(call.database, systems.selected(call, {"status": NOT_SUPPORTED}), PROBLEM)
     every = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
-    # A case that nobody owns is everybody's work.
+    # Cases without an owner are in everybody's list.
     mine = [row for row in every if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
     return {**found, "problems": wrong, "cases": mine, "today": clock.today()}

@@ -1,4 +1,4 @@
-"""The pages of policies, in the console and as a site that any web server can host."""
+"""The policy pages, in the console and as a static site."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def _one(call: Call) -> Response:
 
 
 def site_files(policies: Policies, today: str = "") -> dict[str, bytes]:
-    """Return the files of the site by name: no address in it is absolute, and the same policies and day give the same bytes."""
+    """Return the site's files by name. All links are relative, and the same policies and date give identical bytes."""
     shared = {"site": True, "policies": policies, "link": _in_site, "today": today or clock.today(), "anchor": _anchor}
     pages = {_in_site(name): render("policy", pack=pack, **shared) for name, pack in policies.packs.items()}
     every = {"tables": rows_found(policies, ""), "cycles": releases_found(policies, ""), "phrases_of": phrases_of}

@@ -1,4 +1,4 @@
-"""The table of all systems with its downloads, the page of one row of a fleet, the record of changes, and the calendar."""
+"""The table of all systems with its downloads, the page of a fleet row, the change log, and the calendar."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from supportable.serve.web.inputs import Input
 
 CHOICES_MAX = 500
 COUNTED_MAX = 1_000
-"""Systems that are sought by name are counted up to here."""
+"""A search by name counts at most this many matches."""
 _MONTHS = "January February March April May June July August September October November December".split()  # noqa: SIM905
 _SAVE = SAVE._replace(choices={"csv": "csv", "html": "html"})
 _THEN = Input("then", "Then", choices={"case": "open a case"})
@@ -39,7 +39,7 @@ def _ends_in_words(ends: str) -> str:
 
 
 def _in_words(asked: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, str]:
-    """Return each part of a filter as a page names it."""
+    """Return a label for each part of a filter."""
     words = {
         "status": STATUSES.get(asked.get("status", ""), ""),
         "ends": f"Support ends {_ends_in_words(asked['ends'])}" if "ends" in asked else "",
@@ -49,13 +49,13 @@ def _in_words(asked: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[
         "kept": "Saved deployments",
         "change": f"Change: {asked.get('change')}",
         "plan": "In one line of the plan",
-        "run": "Changed at one time",
+        "run": "Changed in the same run",
     }
     return {name: words.get(name, value) for name, value in asked.items()}
 
 
 def _choices(call: Call, asked: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, dict[str, str]]:
-    """Return what each list of the form offers, with what is chosen now."""
+    """Return the options of each list in the filter form, including the current selection."""
     every = systems.selected(call, {})._replace(every_row="fleet" in asked)
     found = {kind: selection.choices(call.database, every, kind, CHOICES_MAX) for kind in ("owner", PRODUCT, END, PROBLEM)}
     ends = dict.fromkeys(("30d", "90d", "365d", *(day[:7] for day in found.pop(END)), *filter(None, [asked.get("ends")])))

@@ -1,1 +1,1 @@
-"""From HTTP to a `Call` and back: what is refused, what a route takes, and the one way that every request goes."""
+"""The HTTP layer: access checks, input validation, and the dispatch of each request as a `Call`."""

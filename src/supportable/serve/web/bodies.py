@@ -1,6 +1,6 @@
-"""The body of a request -> values by name, with files in a folder that lasts as long as the request.
+"""Parses request bodies. Uploaded files go into a temporary folder that is removed after the request.
 
-Bytes are counted as they come: a length that a header claims may refuse a body, but never admits one.
+Bytes are counted as they arrive. `Content-Length` can reject a body early, but is never trusted to accept one.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _MULTIPART, _FORM = "multipart/form-data", "application/x-www-form-urlencoded"
 
 
 async def read_body(request: Request, bytes_max: int, *, scratch: Path, until: ExitStack) -> dict[str, Any]:
-    """Return what was sent; only a body with files may be larger than one MB. Files are removed when `until` ends."""
+    """Return the values of a body. Only a body with files may exceed 1 MB. Files are removed when `until` closes."""
     kind = request.headers.get("content-type", "").partition(";")[0].strip().lower()
     counted = _Counted(request, bytes_max if kind == _MULTIPART else min(bytes_max, MB))
     limited = Request(request.scope, counted.receive)
@@ -43,12 +43,12 @@ async def read_body(request: Request, bytes_max: int, *, scratch: Path, until: E
                 return await run_in_threadpool(_values, form.multi_items(), scratch, until)
         body = await limited.body()
         if body and kind != "application/json":
-            raise Refusal(415, "the type of the body is not taken", f"send application/json, or {_MULTIPART} for files")
+            raise Refusal(415, "unsupported content type", f"send application/json, or {_MULTIPART} for files")
         return object_of(body) if body else {}
     except UsageError as error:
         raise with_problems(400, error.problems) from None
     except (HTTPException, FormParserError) as error:
-        hint = f"a form takes {FILES_MAX} files and texts of 1 MB; pack more into one zip"
+        hint = f"a form accepts up to {FILES_MAX} files and 1 MB per text field; put more files into one zip archive"
         raise Refusal(400, f"the form cannot be read: {getattr(error, 'detail', error)}", hint) from None
     except (ClientDisconnect, TimeoutError):
         raise _incomplete() from None
@@ -80,7 +80,9 @@ class _Counted:
     def _check(self, count: int) -> None:
         if count > self._most:
             size = f"{self._most // MB} MB" if self._most >= MB else f"{self._most // 1000} KB"
-            raise Refusal(413, f"this is larger than {size}", "send less at once, or use the command `supportable`, which takes more")
+            raise Refusal(
+                413, f"the request is larger than {size}", "send less at once, or use the `supportable` command, which has higher limits"
+            )
 
     async def receive(self) -> Message:
         with anyio.fail_after(SILENCE_S):
@@ -91,7 +93,7 @@ class _Counted:
         return message
 
     def ends_whole(self) -> bool:
-        """Whether the closing boundary came (RFC 2046, 5.1.1): without it the parser drops the last file in silence."""
+        """Whether the closing boundary arrived (RFC 2046, 5.1.1). Without it the parser silently drops the last file."""
         boundary = re.search(r'(?i)boundary="?([^";]+)', self._request.headers["content-type"])
         return boundary is not None and f"--{boundary[1]}--".encode("latin-1") in self._last
 
@@ -99,7 +101,7 @@ class _Counted:
 def _values(items: list[tuple[str, UploadFile | str]], scratch: Path, until: ExitStack) -> dict[str, Any]:
     files: dict[str, list[Upload]] = {}
     for name, value in items:
-        # A field in which no file was chosen comes as a file without a name.
+        # An empty file field arrives as a file without a name.
         if isinstance(value, UploadFile) and value.filename:
             files.setdefault(name, []).append(_saved(value, Path(until.enter_context(tempfile.TemporaryDirectory(dir=scratch)))))
     return {**{name: value for name, value in items if isinstance(value, str)}, **files}
@@ -116,7 +118,7 @@ def _saved(upload: UploadFile, folder: Path) -> Upload:
 
 
 def file_name(sent: str) -> str:
-    """Return the last part of a name, without what a file system or the reader of inventories takes for a place, pattern or address.
+    """Return the base name, without characters that a file system or the inventory reader treats as a path, pattern or URL.
 
     >>> file_name("../../etc/Übersicht [2026].csv"), file_name("sqlite:a#b"), file_name("..")
     ('Übersicht _2026_.csv', 'sqlite_a_b', 'file')

@@ -1,4 +1,4 @@
-"""`Route`: what is offered at an address. `Call`: one request to it, from somebody known, with what it sent."""
+"""`Route` describes an endpoint. `Call` is one request to it, with its sender and its input."""
 
 from __future__ import annotations
 
@@ -48,11 +48,11 @@ class Call:
         return self.given[name]
 
     def part(self, name: str) -> str:
-        """Return a part of the address."""
+        """Return a path parameter."""
         return decoded(self.request.path_params[name])
 
     def audit(self, kind: str, detail: str) -> None:
-        """Have an entry written to the audit log, if the request succeeds."""
+        """Queue an audit log entry, which is written if the request succeeds."""
         self.events.append((kind, detail))
 
     @contextmanager
@@ -81,13 +81,13 @@ Handler = Callable[[Call], Response]
 
 
 class Route(NamedTuple):
-    """`at` is method and path; `needs` a right of `roles.ROLES`, or `nothing`: by default `read` for GET, else `write`.
+    """An endpoint. `at` is the method and path. `needs` is a right of `roles.ROLES` or `nothing`; default: `read` for GET, else `write`.
 
-    `all_owners` refuses senders who are limited to some owners. `raw_body` names the input that receives the whole body as a file.
+    `all_owners` rejects senders who are limited to some owners. `raw_body` names the input that receives the whole body as a file. `kinds`
+    holds further inputs for each value of `kind`. `back` shows a form's page again after an error.
 
-    `kinds` has further inputs by the value of `kind`. `back` shows the page of a form again where it is refused. For OpenAPI: `gives` names
-    the schema or media type of the reply, `files` other media types that can be asked for, `status` its status, and `may_wait` says that
-    it can be 202.
+    For OpenAPI: `gives` is the schema or media type of the response, `files` are other media types that can be requested, `status` is the
+    success status, and `may_wait` means that the response can be 202.
     """
 
     at: str
@@ -122,7 +122,7 @@ class Route(NamedTuple):
 
     @property
     def keeps(self) -> bool:
-        """Whether it writes, and so takes a key against repetition."""
+        """Whether the route writes data, and therefore accepts an idempotency key."""
         return self.right == "write" and self.method != "GET"
 
 
@@ -132,12 +132,12 @@ def is_for_programs(path: str) -> bool:
 
 
 def decoded(part: str) -> str:
-    """Return a part of a path as text that the database can hold."""
+    """Decode a path segment into text that the database can store."""
     return unquote(part).replace("\0", "\ufffd")
 
 
 def address(*parts: object, **query: object) -> str:
-    """Return the address of these parts, with the values of the query that say something.
+    """Return the URL for some path segments, with the non-empty query values.
 
     >>> address("cases", "a/b 1", after="", late=True)
     '/cases/a%2Fb%201?late=True'
@@ -147,6 +147,6 @@ def address(*parts: object, **query: object) -> str:
 
 
 def download(content: str | bytes, name: str) -> Response:
-    """Return a file to be saved, never shown."""
+    """Return a file as an attachment, so that browsers never display it."""
     headers = {"content-disposition": f"attachment; filename*=UTF-8''{quote(name, safe='')}"}
     return Response(content, headers=headers, media_type=MEDIA.get(name.rpartition(".")[2], "application/octet-stream"))

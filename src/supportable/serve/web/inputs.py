@@ -1,6 +1,6 @@
-"""What a route takes, said once: a form is drawn from it, a request is checked by it, and OpenAPI describes it.
+"""Declares the inputs of routes. Forms, request validation and the OpenAPI document are all generated from these declarations.
 
-In: values of a query, a form or JSON. Out: values of the right kinds, or a `Refusal` with every mistake and its JSON pointer.
+Validation converts query, form or JSON values to their types, or raises a `Refusal` that lists every error with its JSON pointer.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ _NO_TEXT = re.compile("[\0\ud800-\udfff]")
 
 
 class Upload(NamedTuple):
-    """A file that was sent: what the sender calls it, and where it lies while the request lasts."""
+    """An uploaded file: the sender's name for it, and its temporary path during the request."""
 
     name: str
     path: Path
@@ -30,7 +30,7 @@ class Upload(NamedTuple):
 
 
 class Input(NamedTuple):
-    """One value: `kind` is line, text, day, moment, number, flag, object, file or files; `choices` has values with their words."""
+    """One input. `kind` is line, text, day, moment, number, flag, object, file or files; `choices` maps values to labels."""
 
     name: str
     label: str
@@ -40,18 +40,18 @@ class Input(NamedTuple):
     default: Any = ""
     help: str = ""
     most: int = 0
-    """Characters of a text, or the largest number, where it is not the usual limit."""
+    """The maximum length or number, if it differs from the default."""
     usual: int = 0
-    """So many of the first choices are shown apart from the others."""
+    """How many of the first choices are shown apart from the rest."""
 
 
 def worded(values: Sequence[str]) -> dict[str, str]:
-    """Return choices whose values say what they mean."""
+    """Return choices whose labels are their values, with spaces for hyphens."""
     return {value: value.replace("-", " ") for value in values}
 
 
 def check_inputs(sent: Mapping[str, Any], takes: Sequence[Input], *, strict: bool) -> dict[str, Any]:
-    """Return a value for each input; `strict` refuses names that are not taken."""
+    """Return a validated value for each input; `strict` rejects unknown names."""
     found: dict[str, Any] = {}
     problems = []
     for field in takes:
@@ -62,8 +62,8 @@ def check_inputs(sent: Mapping[str, Any], takes: Sequence[Input], *, strict: boo
     names = [field.name for field in takes]
     for name in [name[:80] for name in sent if strict and name not in names][:20]:
         near = nearest(name, names)
-        hint = f"did you mean `{near}`?" if near else f"it takes {', '.join(names) or 'nothing'}"
-        problems.append(Problem(f"`{name}` is not taken here", Place("/" + name.replace("~", "~0").replace("/", "~1")), hint))
+        hint = f"did you mean `{near}`?" if near else f"valid parameters: {', '.join(names) or 'none'}"
+        problems.append(Problem(f"unknown parameter `{name}`", Place("/" + name.replace("~", "~0").replace("/", "~1")), hint))
     if problems:
         raise with_problems(422, problems)
     return found
@@ -72,40 +72,40 @@ def check_inputs(sent: Mapping[str, Any], takes: Sequence[Input], *, strict: boo
 def _value(sent: Any, field: Input) -> Any:
     if sent is None or (isinstance(sent, str) and not sent.strip()):
         if field.required:
-            raise UsageError("this is missing", None, field.help or None)
+            raise UsageError("a value is required", None, field.help or None)
         return {"object": {}, "file": None, "files": [], "flag": False}.get(field.kind, field.default)
     value = _KINDS[field.kind](sent, field)
     if field.choices and value not in field.choices:
-        raise unknown_word(value, field.choices, "choice here")
+        raise unknown_word(value, field.choices, "valid choice")
     return value
 
 
 def _text(sent: Any, field: Input) -> str:
     most = field.most or (TEXT_MAX if field.kind == "text" else LINE_MAX)
     if not isinstance(sent, str) or _NO_TEXT.search(sent):
-        raise UsageError("this is not a text")
+        raise UsageError("the value is not a valid string")
     if len(sent) > most:
-        raise UsageError(f"this has {len(sent):,} characters", None, f"at most {most:,} are taken")
+        raise UsageError(f"the value has {len(sent):,} characters", None, f"the limit is {most:,}")
     return sent.replace("\r\n", "\n") if field.kind == "text" else " ".join(sent.split())
 
 
 def _day(sent: Any, field: Input) -> str:
     day = day_typed(_text(sent, field), date.today())
     if not "1970" <= day < "2200":
-        raise UsageError(f"{day} is too far from today", None, "name a day between 1970 and 2199")
+        raise UsageError(f"{day} is too far from today", None, "specify a date between 1970 and 2199")
     return day
 
 
 def _number(sent: Any, field: Input) -> int:
     most = field.most or 999_999_999
     if not re.fullmatch(r"[0-9]{1,9}", str(sent).strip()) or not 1 <= int(sent) <= most:
-        raise UsageError(f"this is not a whole number from 1 to {most:,}")
+        raise UsageError(f"the value must be a whole number from 1 to {most:,}")
     return int(sent)
 
 
 def _flag(sent: Any, _one: Input) -> bool:
     if str(sent).lower() not in ("true", "false"):
-        raise UsageError("this is neither true nor false")
+        raise UsageError("the value must be true or false")
     return str(sent).lower() == "true"
 
 
@@ -114,27 +114,27 @@ def object_of(sent: Any) -> dict[str, Any]:
     try:
         found = json.loads(sent) if isinstance(sent, str | bytes) else sent
     except (ValueError, RecursionError) as error:
-        raise UsageError(f"this is not JSON: {error}", None, "send one JSON object in UTF-8") from None
+        raise UsageError(f"invalid JSON: {error}", None, "send one JSON object in UTF-8") from None
     if not isinstance(found, dict):
-        raise UsageError("this is not a JSON object", None, 'write {"name": value}')
+        raise UsageError("expected a JSON object", None, 'write {"name": value}')
     _check_plain(found, DEPTH_MAX)
     return found
 
 
 def _check_plain(value: Any, depth: int) -> None:
     if depth < 0:
-        raise UsageError(f"this is nested deeper than {DEPTH_MAX} levels")
+        raise UsageError(f"the JSON is nested deeper than {DEPTH_MAX} levels")
     if isinstance(value, str) and _NO_TEXT.search(value):
-        raise UsageError("this has a character that no text has")
+        raise UsageError("a string contains a null character or an unpaired surrogate")
     for member in (*value, *value.values()) if isinstance(value, dict) else value if isinstance(value, list) else ():
         _check_plain(member, depth - 1)
 
 
 def _files(sent: Any, field: Input) -> Any:
     if not sent or not isinstance(sent, list) or not all(isinstance(upload, Upload) for upload in sent):
-        raise UsageError("this is not a file", None, "send the file itself, as multipart/form-data: the console opens no path or address")
+        raise UsageError("expected a file", None, "upload the file as multipart/form-data; the console does not open paths or URLs")
     if field.kind == "file" and len(sent) > 1:
-        raise UsageError("only one file is taken")
+        raise UsageError("only one file is allowed")
     return sent[0] if field.kind == "file" else sent
 
 
