@@ -44,7 +44,7 @@ def test_every_field_can_be_stated_shown_taken_back_and_undone():
         answers = question.read(choice.text) if choice else {field: TYPED[question.kind]}
         after = knowledge_from(text_of(corrected(before, field, answers, item="b" if FIELDS[field].listing else "")))
         later = corrected(after, "cluster.name", {"cluster.name": "later"}, item="")
-        rows = [row for group in fact_groups(after.reading.deployment, kept=True).values() for row in group if row.field == field]
+        rows = [row for group in fact_groups(after.reading.deployment, is_saved=True).values() for row in group if row.field == field]
         checks = {
             "listed": (("b",) if FIELDS[field].listing else ()) in [row.items for row in rows if row.form],
             "in the history": field in [change.field for change in changes_between(before, after)],
@@ -61,7 +61,7 @@ def test_every_fact_that_a_finding_reads_is_listed_and_every_assumption_has_a_fo
     loose = read_files([("a.yaml", b"nodes: [{name: a}, {name: b}]"), ("os-release", b'NAME="SLES"\nID="sles"\nVERSION_ID="15.6"\n')])
     for advice in (advisor.ask(SQL, **days), advisor.check(read_files(MAIL), **days), advisor.check(loose, **days)):
         deployment = advice.judgement.deployment
-        listed = {row.field for rows in fact_groups(deployment, kept=True).values() for row in rows}
+        listed = {row.field for rows in fact_groups(deployment, is_saved=True).values() for row in rows}
         read = {fact.field for verdict in advice.judgement.verdicts for finding in verdict.findings for fact in finding.facts}
 
         assert {field for field in read if field in FIELDS} | {"nodes.os.release"} <= listed

@@ -181,8 +181,8 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
             lines = [line.strip() for line in brief.changed(compared, case.opening["issuer"], 10_000)]
             replies.save_notice(call.database, call.who.tenant, case.id, receipt=receipt_of(case), lines=lines)
             return case.about(components.new_component(call.given).id) if kind == "component" else case
-        commands, kept = _trial(call, store, case=case, reading=reading, when=when)
-        return casework.add_all(store, case, commands, at, {**kept, **contents}, beside)
+        commands, trial_files = _trial(call, store, case=case, reading=reading, when=when)
+        return casework.add_all(store, case, commands, at, {**trial_files, **contents}, beside)
 
 
 def _reading(call: Call, case: CaseFile) -> Reading:
@@ -201,12 +201,14 @@ def _reading(call: Call, case: CaseFile) -> Reading:
 
 def _trial(call: Call, store: CaseStore, *, case: CaseFile, reading: Reading, when: str) -> tuple[list[Command], dict[str, bytes]]:
     by, vouched_by = entries.party_of(call.given), call["vouched_by"]
-    environment, kept = evidence.judge_environment(case, store, reading, "", call["role"], call.console.question().cache, bool(vouched_by))
+    environment, trial_files = evidence.judge_environment(
+        case, store, reading, "", call["role"], call.console.question().cache, bool(vouched_by)
+    )
     tried = Try(
         environment=environment, outcome=call["outcome"], by=by, when=when, trials=call["count"], reason=call["text"], vouched_by=vouched_by
     )
     new_goal = call["every_time"] and case.ledger.goal.rate != EVERY_TIME["rate"]
-    return [*([Record(what="goal", by=by, when=when, details=EVERY_TIME)] if new_goal else []), tried], kept
+    return [*([Record(what="goal", by=by, when=when, details=EVERY_TIME)] if new_goal else []), tried], trial_files
 
 
 def import_case(call: Call) -> str:

@@ -115,8 +115,8 @@ def facts_alone(call: Call, known: Knowledge) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = known.reading
     left = [f"“{word.words}”" for word in reading.deployment.words if not word.fields]
-    bare = Knowledge(reading._replace(deployment=reading.deployment._replace(words=())))
-    if left and advice_for(call, bare).answer.status != advice_for(call, known).answer.status:
+    without_words = Knowledge(reading._replace(deployment=reading.deployment._replace(words=())))
+    if left and advice_for(call, without_words).answer.status != advice_for(call, known).answer.status:
         hint = "under Settings, enter it as a fact, or delete its line if it is fixed or irrelevant"
         raise Refusal(409, f"the answer depends on {', '.join(left)}, which plans, timelines and cases would ignore", hint)
     return reading
@@ -169,22 +169,22 @@ def update(call: Call) -> Kept:
     sent = learning.sent_knowledge(call)
     # Read again under the lock: the nodes of a cluster may send their bundles at the same moment.
     call.database.begin()
-    kept = load(call)
-    if call.given.get("reading") and call["reading"] != kept.number:
+    stored = load(call)
+    if call.given.get("reading") and call["reading"] != stored.number:
         raise changed_meanwhile("deployment")
-    typed = typed_answer(call, advice_for(call, kept.known)) if any(map(call.given.get, ("said", "field", "value"))) else {}
+    typed = typed_answer(call, advice_for(call, stored.known)) if any(map(call.given.get, ("said", "field", "value"))) else {}
     field, name = call.given.get("field"), call.given.get("name")
     answers = {**answers_of(call), **({} if field else typed)}
     if sent is None and not answers and not field and not name:
         raise Refusal(422, "nothing new was sent", "send files, text or an answer")
-    how, known = sent or ("answered" if answers or field else "renamed", kept.known)
+    how, known = sent or ("answered" if answers or field else "renamed", stored.known)
     if sent is not None and not call["replace"]:
-        known = learning.added(kept.known, known, machine=call["machine"], fewer=call["fewer_nodes"])
+        known = learning.added(stored.known, known, machine=call["machine"], fewer=call["fewer_nodes"])
     known = learning.answered(known, answers)
     if field:
-        how = "corrected" if how == "answered" and is_known(field, kept.known.reading.deployment) else how
+        how = "corrected" if how == "answered" and is_known(field, stored.known.reading.deployment) else how
         known = corrected(known, field, typed, item=call["item"])
-    return save_changed(call, kept, kept._replace(name=name or kept.name, known=known), how=how)
+    return save_changed(call, stored, stored._replace(name=name or stored.name, known=known), how=how)
 
 
 def save_changed(call: Call, old: Kept, new: Kept, *, how: str, by: str = "") -> Kept:
@@ -194,40 +194,40 @@ def save_changed(call: Call, old: Kept, new: Kept, *, how: str, by: str = "") ->
     return old if same else save(call, new, how=how, by=by)
 
 
-def _check_name(call: Call, kept: Kept) -> None:
-    if is_name_taken(call, kept.name, except_by=kept.id):
-        raise Refusal(409, f"a deployment “{kept.name}” already exists", "add the evidence to that one, or give this one another name")
+def _check_name(call: Call, stored: Kept) -> None:
+    if is_name_taken(call, stored.name, except_by=stored.id):
+        raise Refusal(409, f"a deployment “{stored.name}” already exists", "add the evidence to that one, or give this one another name")
 
 
-def save(call: Call, kept: Kept, *, how: str, by: str = "") -> Kept:
+def save(call: Call, stored: Kept, *, how: str, by: str = "") -> Kept:
     """Write the reading after `kept.number`, in the name of the sender or of the node `by`."""
-    reading, tenant, number = kept.known.reading, call.who.tenant, kept.number + 1
-    known = kept.known._replace(reading=reading._replace(deployment=reading.deployment._replace(name=kept.name)))
+    reading, tenant, number = stored.known.reading, call.who.tenant, stored.number + 1
+    known = stored.known._replace(reading=reading._replace(deployment=reading.deployment._replace(name=stored.name)))
     text = text_of(known)
     advice, digest = advice_for(call, known), sha256(text.encode()).hexdigest()
     answer = advice.answer
     call.database.begin()
-    _check_name(call, kept)
+    _check_name(call, stored)
     moved = "UPDATE deployments SET name = ?, number = ? WHERE tenant = ? AND id = ? AND number = ?"
-    if not call.database.write(moved, kept.name, number, tenant, kept.id, kept.number):
+    if not call.database.write(moved, stored.name, number, tenant, stored.id, stored.number):
         raise changed_meanwhile("deployment")
     values = (
         tenant,
-        kept.id,
+        stored.id,
         number,
         clock.now(),
         by or call.who.person,
         how,
-        kept.name,
+        stored.name,
         shown_status(answer),
         answer.headline,
         digest,
         text,
     )
     call.database.write("INSERT INTO readings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", *values)
-    call.console.renewal.store_deployment(call.database, tenant, kept.id, advice)
-    call.audit(audit.CHANGE, f"Deployment “{kept.name}”: {f'step {number}' if kept.number else 'created'} ({how})")
-    return kept._replace(number=number, digest=digest, known=known)
+    call.console.renewal.store_deployment(call.database, tenant, stored.id, advice)
+    call.audit(audit.CHANGE, f"Deployment “{stored.name}”: {f'step {number}' if stored.number else 'created'} ({how})")
+    return stored._replace(number=number, digest=digest, known=known)
 
 
 def owner_of(call: Call, deployment: str) -> str:
@@ -238,9 +238,9 @@ def owner_of(call: Call, deployment: str) -> str:
 def set_owner(call: Call, deployment: str, owner: str) -> None:
     """Set or clear the owner of a deployment. This adds no step to its history."""
     call.database.begin()
-    kept, owner = load(call, deployment), _assignable(call, owner)
-    advice = advice_for(call, kept.known)
-    call.audit(audit.CHANGE, f"Deployment “{kept.name}”: owner {owner_of(call, deployment) or 'none'} changed to {owner or 'none'}")
+    stored, owner = load(call, deployment), _assignable(call, owner)
+    advice = advice_for(call, stored.known)
+    call.audit(audit.CHANGE, f"Deployment “{stored.name}”: owner {owner_of(call, deployment) or 'none'} changed to {owner or 'none'}")
     sources.set_owner(call.database, call.who.tenant, deployment, owner)
     call.database.write("UPDATE case_systems SET owner = ? WHERE tenant = ? AND deployment = ?", owner, call.who.tenant, deployment)
     call.console.renewal.store_deployment(call.database, call.who.tenant, deployment, advice)
@@ -249,11 +249,11 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
 def delete(call: Call, deployment: str = "") -> None:
     """Delete the requested or the given deployment, with its readings and node tokens. Its cases keep their facts and owner."""
     call.database.begin()
-    kept = load(call, deployment)
-    call.database.write("DELETE FROM deployments WHERE tenant = ? AND id = ?", call.who.tenant, kept.id)
-    call.database.write("UPDATE case_systems SET deployment = '' WHERE tenant = ? AND deployment = ?", call.who.tenant, kept.id)
-    keys.revoke_for_deployment(call.database, call.who.tenant, kept.id)
-    call.audit(audit.DELETION, f"Deleted the deployment “{kept.name}” with its history")
+    stored = load(call, deployment)
+    call.database.write("DELETE FROM deployments WHERE tenant = ? AND id = ?", call.who.tenant, stored.id)
+    call.database.write("UPDATE case_systems SET deployment = '' WHERE tenant = ? AND deployment = ?", call.who.tenant, stored.id)
+    keys.revoke_for_deployment(call.database, call.who.tenant, stored.id)
+    call.audit(audit.DELETION, f"Deleted the deployment “{stored.name}” with its history")
     count_kept(call.database, call.who.tenant)
 
 
@@ -268,15 +268,15 @@ def standings(call: Call, deployments: Sequence[str]) -> list[Standing]:
 
 
 def _standing(call: Call, deployment: str, rows: Sequence[Row]) -> Standing:
-    kept = load(call, deployment, number=rows[0]["number"])
-    advice = advice_for(call, kept.known)
+    stored = load(call, deployment, number=rows[0]["number"])
+    advice = advice_for(call, stored.known)
     answer = advice.answer
     alike = list(takewhile(lambda row: plain_status(row["status"]) == answer.status, rows))
-    since = clock.day_of(alike[-1]["at"]) if alike else _turned(call, kept.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
+    since = clock.day_of(alike[-1]["at"]) if alike else _turned(call, stored.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
     return Standing(
-        id=kept.id,
-        name=kept.name,
-        reading=kept.number,
+        id=stored.id,
+        name=stored.name,
+        reading=stored.number,
         status=answer.status,
         headline=answer.headline,
         conditions=answer.conditions,
@@ -295,15 +295,17 @@ def _turned(call: Call, known: Knowledge, *, after: str, to: str) -> str | None:
     return day if day != after else None
 
 
-def plan(call: Call, kept: Kept) -> tasks.Report | None:
+def plan(call: Call, stored: Kept) -> tasks.Report | None:
     """Return the plan, or `None` while it is being computed."""
     until, path = call["until"], call["order"]
     if until and until <= clock.today():
         raise Refusal(422, f"{until} is not after today", "specify a future date for the plan")
-    task = partial(tasks.plan, facts_alone(call, kept.known), call.console.question(), until=until, path=path)
-    return call.console.report(("plan", kept.digest, until, path), task)
+    task = partial(tasks.plan, facts_alone(call, stored.known), call.console.question(), until=until, path=path)
+    return call.console.report(("plan", stored.digest, until, path), task)
 
 
-def timeline(call: Call, kept: Kept) -> tasks.Report | None:
+def timeline(call: Call, stored: Kept) -> tasks.Report | None:
     """Return the timeline, or `None` while it is being computed."""
-    return call.console.report(("timeline", kept.digest), partial(tasks.timeline, facts_alone(call, kept.known), call.console.question()))
+    return call.console.report(
+        ("timeline", stored.digest), partial(tasks.timeline, facts_alone(call, stored.known), call.console.question())
+    )

@@ -63,7 +63,7 @@ def question_forms(questions: Sequence[Asked], deployment: Deployment, nobody_kn
     return forms
 
 
-def fact_groups(deployment: Deployment, *, kept: bool) -> dict[str, list[FactRow]]:
+def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[FactRow]]:
     """Return all facts that an answer uses, including inferred ones, grouped by heading.
 
     Only a saved deployment allows clearing a fact, or setting it on a single item.
@@ -72,17 +72,19 @@ def fact_groups(deployment: Deployment, *, kept: bool) -> dict[str, list[FactRow
     groups: dict[str, list[FactRow]] = {}
     for field in in_order(deployment.facts):
         group = "uses" if field.startswith("uses.") else label(field.partition(".")[0])
-        groups.setdefault(group, []).extend(_rows(deployment, field, {"": deployment.facts[field]}, kept=kept))
+        groups.setdefault(group, []).extend(_rows(deployment, field, {"": deployment.facts[field]}, is_saved=is_saved))
     for name, listing in deployment.listings.items():
         form = Form(question_about(name, deployment), str(len(listing.items))) if name == "nodes" else None
         rows = [FactRow(name, label(name), listing_in_words(listing), (), _origin(listing.sources), "", _files(listing.sources), form)]
         for field in in_order({field for item in listing.items for field in item.facts}):
-            rows += _rows(deployment, field, {item.name: item.facts[field] for item in listing.items if field in item.facts}, kept=kept)
+            rows += _rows(
+                deployment, field, {item.name: item.facts[field] for item in listing.items if field in item.facts}, is_saved=is_saved
+            )
         groups[label(name)] = rows
     return {group: rows for group, rows in groups.items() if rows}
 
 
-def _rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, kept: bool) -> Iterator[FactRow]:
+def _rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, is_saved: bool) -> Iterator[FactRow]:
     listing = FIELDS[field].listing
     every = [item.name for item in deployment.listing(listing).items] if listing else []
     implied = {name for words in deployment.words if words.implied for name, _ in words.fields}
@@ -99,7 +101,7 @@ def _rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, kept
         question = question_about(field, deployment)
         stated = first.value if isinstance(first, Known) else "none" if isinstance(first, Absent) else ""
         now = next((choice.text for choice in question.choices if choice.facts.get(field) == stated), str(stated))
-        form = Form(question, now, items if kept and len(every) > 1 else {}, can_be_unknown=kept and not derived and not loose)
+        form = Form(question, now, items if is_saved and len(every) > 1 else {}, can_be_unknown=is_saved and not derived and not loose)
         yield FactRow(
             field=field,
             label=fact_label(field, in_group=True),
@@ -108,7 +110,7 @@ def _rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, kept
             origin=INFERRED if derived or field in implied else _origin(sources),
             note=first.reason if isinstance(first, Unknown) else (first.sources[0].place or "") if derived else "",
             sources=_files(sources),
-            form=form if kept or listing in (None, "nodes") else None,
+            form=form if is_saved or listing in (None, "nodes") else None,
         )
 
 

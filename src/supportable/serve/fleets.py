@@ -87,10 +87,10 @@ def _sheet(mapping: str) -> str | None:
 
 def create(call: Call) -> Fleet:
     """Save a readable export with the mapping that was sent, or with a proposed one."""
-    looks = _looks(call, call["sheet"] or _sheet(call.given.get("mapping", "")))
+    inspection = _looks(call, call["sheet"] or _sheet(call.given.get("mapping", "")))
     name = call["name"] or PurePath(call["export"].path.name).stem
     new = call.database.free_id("fleets", call.who.tenant, name=name)
-    values = (call.who.tenant, new, name, clock.now(), call.who.person, looks["proposed"], json.dumps(looks))
+    values = (call.who.tenant, new, name, clock.now(), call.who.person, inspection["proposed"], json.dumps(inspection))
     call.database.write("INSERT INTO fleets VALUES (?, ?, ?, ?, ?, ?, ?)", *values)
     return _changed(call, new, mapping=call.given.get("mapping", ""))
 
@@ -100,10 +100,10 @@ def update(call: Call, mapping: str) -> Fleet:
     fleet = load(call)
     if not (mapping or call.given.get("export") or call.given.get("clusters")):
         raise Refusal(422, "nothing new was sent", "send a file or a mapping")
-    looks = _looks(call, _sheet(mapping or fleet.mapping))
+    inspection = _looks(call, _sheet(mapping or fleet.mapping))
     call.database.begin()
-    if looks:
-        values = (json.dumps({**load(call).looks, **looks}), clock.now(), call.who.person, call.who.tenant, fleet.id)
+    if inspection:
+        values = (json.dumps({**load(call).looks, **inspection}), clock.now(), call.who.person, call.who.tenant, fleet.id)
         call.database.write("UPDATE fleets SET looks = ?, at = ?, person = ? WHERE tenant = ? AND id = ?", *values)
     return _changed(call, fleet.id, mapping=mapping)
 
@@ -160,7 +160,7 @@ def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], R
     until = call.given.get("until") or clock.days_on(clock.today(), FORECAST_DAYS)
     if until <= clock.today():
         raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
-    kept = KeptFleet(
+    stored = KeptFleet(
         database=call.console.folder.database,
         tenant=call.who.tenant,
         id=fleet.id,
@@ -169,5 +169,5 @@ def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], R
         mapping=fleet.mapping,
     )
     if kind == LINES:
-        return (kind, kept, fleet.looks.get("revision")), partial(plan_fleet, kept, call.console.question())
-    return (kind, kept, until), partial(fleet_tasks.report, kept, call.console.question(), kind=kind, until=until)
+        return (kind, stored, fleet.looks.get("revision")), partial(plan_fleet, stored, call.console.question())
+    return (kind, stored, until), partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until)

@@ -53,13 +53,16 @@ def receive(call: Call) -> Receipt:
         before = deployments.load(call, deployment)
         if last is not None and (last["digest"] == upload.digest or collected_at < last["collected_at"]):
             return Receipt(before.id, node, "unchanged" if last["digest"] == upload.digest else "outdated")
-        kept, number = _update(call, before, known, node), before.number
+        stored, number = _update(call, before, known, node), before.number
     else:
-        kept, number = deployments.keep_new(call, known, name=token.scope.new_deployment, how=REPORTED, owner=token.scope.owner, by=node), 0
+        stored, number = (
+            deployments.keep_new(call, known, name=token.scope.new_deployment, how=REPORTED, owner=token.scope.owner, by=node),
+            0,
+        )
     if not token.scope.deployment:
-        keys.bind_tokens(call.database, call.who.tenant, token.scope, kept.id)
-    _record(call, kept, node, collected_at)
-    return Receipt(kept.id, node, "changed" if kept.number > number else "unchanged")
+        keys.bind_tokens(call.database, call.who.tenant, token.scope, stored.id)
+    _record(call, stored, node, collected_at)
+    return Receipt(stored.id, node, "changed" if stored.number > number else "unchanged")
 
 
 def _existing(call: Call, scope: keys.Scope) -> str:
@@ -68,19 +71,19 @@ def _existing(call: Call, scope: keys.Scope) -> str:
     return next((str(row[0]) for row in call.database.rows(query, call.who.tenant, scope.new_deployment, scope.owner)), "")
 
 
-def _update(call: Call, kept: Kept, sent: Knowledge, node: str) -> Kept:
-    old, new = kept.known.reading.deployment, sent.reading.deployment
+def _update(call: Call, stored: Kept, sent: Knowledge, node: str) -> Kept:
+    old, new = stored.known.reading.deployment, sent.reading.deployment
     # While the list of nodes is partial, an unknown node may be one that has not reported yet.
     if (members := set(node_names(old))) and old.listing("nodes").complete and members.isdisjoint([node, *node_names(new)]):
         hint = "use the token of this node's own deployment; if the cluster was rebuilt, upload the bundle there and replace all facts"
         raise Refusal(409, "this bundle is from another cluster: it names none of the deployment's nodes", hint)
-    known = learning.added(kept.known, sent, machine=node, fewer=True)
-    return deployments.save_changed(call, kept, kept._replace(known=known), how=REPORTED, by=node)
+    known = learning.added(stored.known, sent, machine=node, fewer=True)
+    return deployments.save_changed(call, stored, stored._replace(known=known), how=REPORTED, by=node)
 
 
-def _record(call: Call, kept: Kept, node: str, collected_at: str) -> None:
+def _record(call: Call, stored: Kept, node: str, collected_at: str) -> None:
     """Store that a node was heard from, and forget those that have left the cluster."""
-    key, deployment = (call.who.tenant, kept.id), kept.known.reading.deployment
+    key, deployment = (call.who.tenant, stored.id), stored.known.reading.deployment
     others = {name for (name,) in call.database.rows("SELECT node FROM node_reports WHERE tenant = ? AND deployment = ?", *key)} - {node}
     gone = others - set(node_names(deployment)) if deployment.listing("nodes").complete else set()
     if len(others - gone) >= ITEMS_MAX:
@@ -93,8 +96,8 @@ def _record(call: Call, kept: Kept, node: str, collected_at: str) -> None:
     )
 
 
-def last_heard(call: Call, kept: Kept) -> dict[str, str]:
+def last_heard(call: Call, stored: Kept) -> dict[str, str]:
     """Return when each node was last heard from, empty for never; no nodes at all if none of them reports."""
     query = "SELECT node, heard_at FROM node_reports WHERE tenant = ? AND deployment = ?"
-    heard = {row["node"]: row["heard_at"] for row in call.database.rows(query, call.who.tenant, kept.id)}
-    return {node: heard.get(node, "") for node in sorted({*heard, *node_names(kept.known.reading.deployment)})} if heard else {}
+    heard = {row["node"]: row["heard_at"] for row in call.database.rows(query, call.who.tenant, stored.id)}
+    return {node: heard.get(node, "") for node in sorted({*heard, *node_names(stored.known.reading.deployment)})} if heard else {}

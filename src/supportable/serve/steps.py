@@ -41,52 +41,54 @@ class Match(NamedTuple):
     why: str
 
 
-def with_changes(call: Call, kept: Kept, rows: Sequence[Row]) -> list[Step]:
+def with_changes(call: Call, stored: Kept, rows: Sequence[Row]) -> list[Step]:
     """Return rows of the history, each with what it changed."""
-    known = cache(lambda number: deployments.load(call, kept.id, number=number).known)
+    known = cache(lambda number: deployments.load(call, stored.id, number=number).known)
     found = []
     for row in rows:
         after, before = known(row["number"]), known(max(1, row["number"] - 1))
-        found.append(Step(row, changes_between(before, after), not is_same(reverted(kept.known, before=before, after=after), kept.known)))
+        found.append(
+            Step(row, changes_between(before, after), not is_same(reverted(stored.known, before=before, after=after), stored.known))
+        )
     return found
 
 
-def standing_answers(call: Call, kept: Kept, rows: Sequence[Row]) -> Iterator[Step]:
+def standing_answers(call: Call, stored: Kept, rows: Sequence[Row]) -> Iterator[Step]:
     """Yield the latest answers and corrections that can still be undone, each with the changes that undo would revert."""
     for row in islice((row for row in rows if row["how"] in ("answered", "corrected")), _ANSWERS_SHOWN):
-        if changes := changes_between(_without_step(call, kept, row["number"]), kept.known):
+        if changes := changes_between(_without_step(call, stored, row["number"]), stored.known):
             yield Step(row, changes)
 
 
-def _without_step(call: Call, kept: Kept, number: int) -> Knowledge:
-    before, after = (deployments.load(call, kept.id, number=step).known for step in (number - 1, number))
-    return reverted(kept.known, before=before, after=after)
+def _without_step(call: Call, stored: Kept, number: int) -> Knowledge:
+    before, after = (deployments.load(call, stored.id, number=step).known for step in (number - 1, number))
+    return reverted(stored.known, before=before, after=after)
 
 
 def undo(call: Call) -> Kept:
     """Revert the changes of a step, as a new step."""
     call.database.begin()
-    kept, number = deployments.load(call), call["step"]
-    if not 1 < number <= kept.number:
+    stored, number = deployments.load(call), call["step"]
+    if not 1 < number <= stored.number:
         raise Refusal(422, f"step {number} cannot be undone", "specify a step of the history other than the first")
-    known = _without_step(call, kept, number)
-    if is_same(known, kept.known):
+    known = _without_step(call, stored, number)
+    if is_same(known, stored.known):
         raise Refusal(409, f"nothing of step {number} is left to undo", "it was already undone, or later steps have replaced it")
-    return deployments.save(call, kept._replace(name=known.reading.deployment.name, known=known), how="undone")
+    return deployments.save(call, stored._replace(name=known.reading.deployment.name, known=known), how="undone")
 
 
 def add_waiver(call: Call) -> Kept:
     """Save the waiver that a request describes."""
     call.database.begin()
-    kept = deployments.load(call)
-    return deployments.save_changed(call, kept, kept._replace(known=with_waiver(call, kept.known)), how="waived")
+    stored = deployments.load(call)
+    return deployments.save_changed(call, stored, stored._replace(known=with_waiver(call, stored.known)), how="waived")
 
 
-def matches(call: Call, kept: Kept) -> list[Match]:
+def matches(call: Call, stored: Kept) -> list[Match]:
     """Return the deployments that a new one probably duplicates; none after its second step."""
-    deployment = kept.known.reading.deployment
+    deployment = stored.known.reading.deployment
     names = [name for name in (*node_names(deployment)[:_CANDIDATES], cluster_name(deployment)) if name]
-    if kept.number > 1 or not names:
+    if stored.number > 1 or not names:
         return []
     # The text of the readings narrows them down, so that few are parsed; those with most of the names come first.
     shared = " + ".join(["CAST(lower(r.known) LIKE lower(?) AS INTEGER)"] * len(names))
@@ -95,7 +97,7 @@ def matches(call: Call, kept: Kept) -> list[Match]:
             JOIN readings AS r ON (r.tenant, r.deployment, r.number) = (d.tenant, d.id, d.number)
             WHERE d.tenant = ? AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
         ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
-    rows = call.database.rows(query, *(f'%"{name}%' for name in names), call.who.tenant, kept.id, _CANDIDATES)
+    rows = call.database.rows(query, *(f'%"{name}%' for name in names), call.who.tenant, stored.id, _CANDIDATES)
     others = (deployments.load(call, row["id"]) for row in rows if visibility.sees_deployment(call.database, call.who, row["id"]))
     return [Match(other.id, other.name, why) for other in others if (why := why_alike(deployment, other.known.reading.deployment))][:3]
 
@@ -103,14 +105,14 @@ def matches(call: Call, kept: Kept) -> list[Match]:
 def merge(call: Call) -> Kept:
     """Add the facts of a new deployment to the requested one, and delete the new one."""
     call.database.begin()
-    kept, new = deployments.load(call), deployments.load(call, call["other"])
-    if new.id == kept.id:
+    stored, new = deployments.load(call), deployments.load(call, call["other"])
+    if new.id == stored.id:
         raise Refusal(422, "a deployment cannot be merged into itself", "specify the new upload as `other`")
     if new.number > 1:
-        raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"add its files to “{kept.name}” instead")
-    known = learning.added(kept.known, new.known, machine=call["machine"], fewer=call["fewer_nodes"])
-    if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, kept.id):
-        deployments.set_owner(call, kept.id, owner)
-    sources.pass_origin(call.database, call.who.tenant, of=new.id, to=kept.id)
+        raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"add its files to “{stored.name}” instead")
+    known = learning.added(stored.known, new.known, machine=call["machine"], fewer=call["fewer_nodes"])
+    if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, stored.id):
+        deployments.set_owner(call, stored.id, owner)
+    sources.pass_origin(call.database, call.who.tenant, of=new.id, to=stored.id)
     deployments.delete(call, new.id)
-    return deployments.save_changed(call, kept, kept._replace(known=known), how="uploaded")
+    return deployments.save_changed(call, stored, stored._replace(known=known), how="uploaded")

@@ -61,11 +61,11 @@ def get_case(call: Call) -> Response:
     return reply(body, headers=_tag(case))
 
 
-def _duty(standing: Standing, issuer: str) -> dict[str, Any]:
+def _duty(duty: Standing, issuer: str) -> dict[str, Any]:
     return {
-        **standing_of(standing),
-        "text": duty_words(standing.clause, standing.component),
-        "sentence": duty_sentence(standing.clause, issuer, standing.component),
+        **standing_of(duty),
+        "text": duty_words(duty.clause, duty.component),
+        "sentence": duty_sentence(duty.clause, issuer, duty.component),
     }
 
 

@@ -52,22 +52,22 @@ def judge(call: Call) -> Response:
     return reply(_advice(call, advisor.check(deployment, answers=answers, as_of=as_of)))
 
 
-def _standing(standing: Standing) -> dict[str, Any]:
-    return {**standing._asdict(), "endings": [ending._asdict() for ending in standing.endings]}
+def _standing(current: Standing) -> dict[str, Any]:
+    return {**current._asdict(), "endings": [ending._asdict() for ending in current.endings]}
 
 
-def _whole(call: Call, kept: Kept) -> dict[str, Any]:
-    reading, advice = kept.known.reading, deployments.advice_for(call, kept.known, as_of=call.given.get("as_of", ""))
+def _whole(call: Call, stored: Kept) -> dict[str, Any]:
+    reading, advice = stored.known.reading, deployments.advice_for(call, stored.known, as_of=call.given.get("as_of", ""))
     return {
-        "id": kept.id,
-        "name": kept.name,
-        "owner": deployments.owner_of(call, kept.id),
-        "reading": kept.number,
+        "id": stored.id,
+        "name": stored.name,
+        "owner": deployments.owner_of(call, stored.id),
+        "reading": stored.number,
         **_advice(call, advice),
         "facts": values_from(reading.deployment),
         "read": [{"file": file, "reader": reader} for file, reader in reading.read],
         "unread": [unread._asdict() for unread in reading.unread],
-        "more_unread": kept.known.more_unread,
+        "more_unread": stored.known.more_unread,
         "waivers": [
             {"clause": waiver.waiver.clause, "until": waiver.waiver.until, "counts": waiver.counts, "why": waiver.why}
             for waiver in advice.judgement.waivers
@@ -86,11 +86,11 @@ def list_deployments(call: Call) -> Response:
 
 def create_deployment(call: Call) -> Response:
     """Create a deployment from files and pasted text, from facts, or from a description."""
-    kept = deployments.create(call)
+    stored = deployments.create(call)
     return reply(
-        {**_whole(call, kept), "looks_like": [other._asdict() for other in steps.matches(call, kept)]},
+        {**_whole(call, stored), "looks_like": [other._asdict() for other in steps.matches(call, stored)]},
         201,
-        headers=location(call, "deployments", kept.id),
+        headers=location(call, "deployments", stored.id),
     )
 
 
@@ -115,10 +115,10 @@ def delete_deployment(call: Call) -> Response:
 
 def _after(call: Call, write: Callable[[Call], Kept]) -> Response:
     before = deployments.load(call).number
-    kept = write(call)
-    made = steps.with_changes(call, kept, deployments.history(call, kept.id)[:1]) if kept.number > before else []
+    stored = write(call)
+    made = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1]) if stored.number > before else []
     changes = [change._asdict() for step in made for change in step.changes]
-    return reply({**_whole(call, kept), "changes": changes}, 201, headers=location(call, "deployments", kept.id))
+    return reply({**_whole(call, stored), "changes": changes}, 201, headers=location(call, "deployments", stored.id))
 
 
 def add_reading(call: Call) -> Response:
@@ -143,20 +143,20 @@ def merge_deployment(call: Call) -> Response:
 
 def list_readings(call: Call) -> Response:
     """List the history of a deployment: each reading with its changes and the answer at the time."""
-    kept = deployments.load(call)
-    rows = {f"{row['number']:09}": row for row in deployments.history(call, kept.id)}
+    stored = deployments.load(call)
+    rows = {f"{row['number']:09}": row for row in deployments.history(call, stored.id)}
 
     def items(keys: list[str]) -> Iterator[dict[str, Any]]:
-        for row, changes, can_be_undone in steps.with_changes(call, kept, [rows[key] for key in keys]):
-            told = {"changes": [change._asdict() for change in changes], "can_be_undone": can_be_undone}
-            yield {**row, "status": plain_status(row["status"]), **told}
+        for row, changes, can_be_undone in steps.with_changes(call, stored, [rows[key] for key in keys]):
+            details = {"changes": [change._asdict() for change in changes], "can_be_undone": can_be_undone}
+            yield {**row, "status": plain_status(row["status"]), **details}
 
     return page(call, rows, items=items)
 
 
 def list_facts(call: Call) -> Response:
     """List the facts that the answer uses, each with its origin and the values that it can be changed to."""
-    groups = fact_groups(deployments.load(call, number=call["reading"]).known.reading.deployment, kept=True)
+    groups = fact_groups(deployments.load(call, number=call["reading"]).known.reading.deployment, is_saved=True)
     facts = [
         {
             **{name: getattr(row, name) for name in ("field", "label", "value", "items", "origin", "note")},

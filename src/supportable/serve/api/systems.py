@@ -102,8 +102,8 @@ def plan_system(call: Call) -> Response:
 
 def keep_system(call: Call) -> Response:
     """Save a fleet row as a deployment, so that evidence and cases can be added. Repeating the call returns the same one."""
-    kept = systems.keep(call, systems.load(call))
-    return reply({"id": kept}, 201, headers=location(call, "deployments", kept))
+    stored = systems.keep(call, systems.load(call))
+    return reply({"id": stored}, 201, headers=location(call, "deployments", stored))
 
 
 def list_changes(call: Call) -> Response:

@@ -20,7 +20,7 @@ class Target(NamedTuple):
 
     action: str
     hidden: Mapping[str, object]
-    kept: bool = True
+    is_saved: bool = True
 
 
 def with_forms(assumed: Sequence[Assumed], deployment: Deployment) -> list[tuple[Assumed, list[Form]]]:
@@ -48,7 +48,9 @@ def answer_values(call: Call, advice: Advice, target: Target | None = None) -> d
         else [],
         "said": SAID._replace(label="Or type an answer" if said else SAID.label),
         "assumptions": with_forms(advice.answer.assumed, advice.judgement.deployment),
-        "facts": fact_groups(advice.judgement.deployment, kept=bool(target and target.kept)) if advice.answer.kind == VERDICT else {},
+        "facts": fact_groups(advice.judgement.deployment, is_saved=bool(target and target.is_saved))
+        if advice.answer.kind == VERDICT
+        else {},
         "sources": list(_sources(call.console.policies, advice)),
     }
 

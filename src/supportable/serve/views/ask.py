@@ -37,7 +37,13 @@ def _ask(call: Call) -> Response:
         return go_to(words=call["words"], answers=json.dumps(answers), as_of=call["as_of"], rule=call["rule"])
     values = _answered(call) if call.given.get("words") else {"advice": None, "overview": overview(call)}
     return show(
-        call, "ask", examples=EXAMPLES, as_of=AS_OF, keeping=(deployments.NAME, deployments.owner_field(call)), given=call.given, **values
+        call,
+        "ask",
+        examples=EXAMPLES,
+        as_of=AS_OF,
+        save_fields=(deployments.NAME, deployments.owner_field(call)),
+        given=call.given,
+        **values,
     )
 
 
@@ -50,11 +56,11 @@ def _advice(call: Call) -> Advice:
 
 def _answered(call: Call) -> dict[str, Any]:
     advice, asked = _advice(call), {name: call[name] for name in ("words", "as_of", "rule")}
-    told = [(text, address(**asked, answers=json.dumps(rest) if rest else "")) for text, rest in answers_to_undo(advice.answers)]
-    target = Target("/", {**asked, "answers": json.dumps(advice.answers)}, kept=False)
+    undo_links = [(text, address(**asked, answers=json.dumps(rest) if rest else "")) for text, rest in answers_to_undo(advice.answers)]
+    target = Target("/", {**asked, "answers": json.dumps(advice.answers)}, is_saved=False)
     # The facts of a text that got no verdict may have been misread.
-    can_keep = advice.answer.kind == VERDICT and not call["rule"] and has_facts(advice.judgement.deployment)
-    return {**answer_values(call, advice, target), "told": told, "can_keep": can_keep}
+    can_save = advice.answer.kind == VERDICT and not call["rule"] and has_facts(advice.judgement.deployment)
+    return {**answer_values(call, advice, target), "undo_links": undo_links, "can_save": can_save}
 
 
 def _again(call: Call) -> Response:

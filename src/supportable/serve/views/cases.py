@@ -63,7 +63,7 @@ def _list(call: Call) -> Response:
     mine = [row for row in still if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
     lists = {"mine": mine, "open": still, "late": [row for row in still if brief.is_late(row.summary, today)], "all": every}
     given = {"show": "mine", "page": 1, "find": "", **call.given}
-    kept = cases.OPENING[0]._replace(label="Affected deployment", choices=deployments.names(call))
+    stored = cases.OPENING[0]._replace(label="Affected deployment", choices=deployments.names(call))
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
     return show(
         call,
@@ -73,7 +73,7 @@ def _list(call: Call) -> Response:
         names=_SHOW.choices,
         given=given,
         today=today,
-        kept=kept,
+        chooser=stored,
         described=_WORDS,
         exported=cases.EXPORTED,
     )
@@ -88,19 +88,19 @@ def _describe(call: Call) -> Response:
 
 
 def _new(call: Call) -> Response:
-    kept = deployments.load(call)
-    answer = deployments.advice_for(call, kept.known).answer
+    stored = deployments.load(call)
+    answer = deployments.advice_for(call, stored.known).answer
     fields = {field.name: field for field in cases.OPENING}
     issuer = fields["issuer"]._replace(choices={vendor: issuer_name(vendor) for vendor in answer.involved}, required=True, help="")
     other_issuer = issuer._replace(required=False, help="Leave it empty for the vendor of the application or the cluster.")
-    deployment = kept.known.reading.deployment
+    deployment = stored.known.reading.deployment
     vendors = case_vendors(deployment, answer.involved)
     there = {component.id: described(component) for vendor in vendors or [""] for component in components_of(deployment, vendor)}
     first = [fields["issue"], fields["related"], *([issuer] if len(vendors) > 1 else [])]
     first += [*([fields["component"]._replace(choices=there, help="")] if there else []), fields["ticket"], fields["priority"]]
     other = [field._replace(choices=components.kinds()) if field.name == "component_kind" else field for field in entries.NEW_COMPONENT]
     more = [fields["owner"], fields["as_of"], fields["document"], *([] if issuer in first else [other_issuer])]
-    return show(call, "case_new", fields=first, other=other, more=more, **in_frame(call, kept))
+    return show(call, "case_new", fields=first, other=other, more=more, **in_frame(call, stored))
 
 
 def _open(call: Call) -> Response:

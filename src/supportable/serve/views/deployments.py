@@ -46,30 +46,30 @@ def _create(call: Call) -> Response:
     return go_to("deployments", deployments.create(call).id)
 
 
-def in_frame(call: Call, kept: Kept) -> dict[str, Any]:
+def in_frame(call: Call, stored: Kept) -> dict[str, Any]:
     """Return the values that every tab of a deployment needs: its name, today's status, and what the last form changed."""
-    standing = next(iter(deployments.standings(call, [kept.id])), None)
-    if standing is None:
+    current = next(iter(deployments.standings(call, [stored.id])), None)
+    if current is None:
         raise not_found("deployment")
     saved: object = False if call.sent.get("saved") == _NOTHING else None
-    if call.sent.get("saved") == str(kept.number) and not call.refused:
-        (saved,) = steps.with_changes(call, kept, deployments.history(call, kept.id)[:1])
+    if call.sent.get("saved") == str(stored.number) and not call.refused:
+        (saved,) = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1])
     tab = call.request.url.path.rpartition("/")[2]
-    return {"kept": kept, "standing": standing, "saved": saved, "tab": tab if tab in _TABS else ""}
+    return {"stored": stored, "current": current, "saved": saved, "tab": tab if tab in _TABS else ""}
 
 
-def _target(kept: Kept, tab: str = "") -> Target:
-    return Target(address("deployments", kept.id), {"back": tab})
+def _target(stored: Kept, tab: str = "") -> Target:
+    return Target(address("deployments", stored.id), {"back": tab})
 
 
-def _folder(kept: Kept) -> str | None:
-    files = [file for file, _ in (*kept.known.reading.read, *kept.known.reading.unread)]
+def _folder(stored: Kept) -> str | None:
+    files = [file for file, _ in (*stored.known.reading.read, *stored.known.reading.unread)]
     return common_folder(files) if files else None
 
 
 def _one(call: Call, deployment: str = "") -> Response:
-    kept = deployments.load(call, deployment)
-    history = deployments.history(call, kept.id)
+    stored = deployments.load(call, deployment)
+    history = deployments.history(call, stored.id)
     called = {row["name"] for row in history}
     # A case refers to its deployment by name. One opened before this deployment was saved is about another with that name.
     own = [
@@ -77,11 +77,17 @@ def _one(call: Call, deployment: str = "") -> Response:
         for case_row in cases.listed(call)
         if case_row.summary.get("deployment") in called and case_row.first_at >= history[-1]["at"]
     ]
-    values = answer_values(call, deployments.advice_for(call, kept.known), _target(kept))
-    values |= {"answers": list(steps.standing_answers(call, kept, history)), "matches": steps.matches(call, kept), "merging": _MERGING}
-    values["heard"] = node_reports.last_heard(call, kept)
+    values = answer_values(call, deployments.advice_for(call, stored.known), _target(stored))
+    values |= {"answers": list(steps.standing_answers(call, stored, history)), "matches": steps.matches(call, stored), "merging": _MERGING}
+    values["heard"] = node_reports.last_heard(call, stored)
     return show(
-        call, "deployment", cases=own, owner=deployments.owner_of(call, kept.id), folder=_folder(kept), **values, **in_frame(call, kept)
+        call,
+        "deployment",
+        cases=own,
+        owner=deployments.owner_of(call, stored.id),
+        folder=_folder(stored),
+        **values,
+        **in_frame(call, stored),
     )
 
 
@@ -90,8 +96,8 @@ def _saving(write: Callable[[Call], Kept], tab: str = "") -> Handler:
 
     def handle(call: Call) -> Response:
         before = deployments.load(call).number
-        kept, back = write(call), call.given.get("back") or tab
-        return go_to("deployments", kept.id, *filter(None, [back]), saved=kept.number if kept.number > before else _NOTHING)
+        stored, back = write(call), call.given.get("back") or tab
+        return go_to("deployments", stored.id, *filter(None, [back]), saved=stored.number if stored.number > before else _NOTHING)
 
     return handle
 
@@ -107,26 +113,26 @@ def _merge_refused(call: Call) -> Response:
 
 
 def _evidence(call: Call) -> Response:
-    kept, earlier = deployments.load(call, number=call.given.get("reading")), call.given.get("reading")
-    facts = fact_groups(kept.known.reading.deployment, kept=True)
-    values = {"facts": facts, "earlier": earlier, "target": None if earlier else _target(kept, "evidence"), "folder": _folder(kept)}
-    return show(call, "deployment_evidence", fields=(FILES, PASTED, *ADDING), **values, **in_frame(call, kept))
+    stored, earlier = deployments.load(call, number=call.given.get("reading")), call.given.get("reading")
+    facts = fact_groups(stored.known.reading.deployment, is_saved=True)
+    values = {"facts": facts, "earlier": earlier, "target": None if earlier else _target(stored, "evidence"), "folder": _folder(stored)}
+    return show(call, "deployment_evidence", fields=(FILES, PASTED, *ADDING), **values, **in_frame(call, stored))
 
 
 def _history(call: Call) -> Response:
-    kept, page = deployments.load(call), call.given.get("page", 1)
-    rows = deployments.history(call, kept.id)[(page - 1) * ROWS : page * ROWS]
-    return show(call, "deployment_history", steps=steps.with_changes(call, kept, rows), page=page, **in_frame(call, kept))
+    stored, page = deployments.load(call), call.given.get("page", 1)
+    rows = deployments.history(call, stored.id)[(page - 1) * ROWS : page * ROWS]
+    return show(call, "deployment_history", steps=steps.with_changes(call, stored, rows), page=page, **in_frame(call, stored))
 
 
 def _waivers(call: Call) -> Response:
-    kept = deployments.load(call)
-    advice, policies = deployments.advice_for(call, kept.known), call.console.policies
+    stored = deployments.load(call)
+    advice, policies = deployments.advice_for(call, stored.known), call.console.policies
     findings = list({finding.clause: finding for finding in advice.answer.findings if finding.clause in policies.pack_of}.values())
     # Several rules can report the same problem, and each needs its own waiver.
     asked = {finding.text for finding in findings if finding.clause == call.sent.get("clause")}
     shown = [finding for finding in findings if finding.text in asked] or findings
-    named = (*(finding.clause for finding in findings), *(waiver.clause for waiver in kept.known.reading.waivers))
+    named = (*(finding.clause for finding in findings), *(waiver.clause for waiver in stored.known.reading.waivers))
     values = {
         "waivers": advice.judgement.waivers,
         "findings": shown,
@@ -134,23 +140,23 @@ def _waivers(call: Call) -> Response:
         "says": {name: policies.clause(name)["says"] for name in named if name in policies.pack_of},
         "fields": (FILES._replace(label="Waiver file", help=""), PASTED._replace(label="Or paste it")),
     }
-    return show(call, "deployment_waivers", form=waivers.FORM, **values, **in_frame(call, kept))
+    return show(call, "deployment_waivers", form=waivers.FORM, **values, **in_frame(call, stored))
 
 
 def _letter(call: Call) -> Response:
-    kept = deployments.load(call)
-    task = partial(tasks.waiver_letter, kept.known.reading, call.console.question(), clause=call["clause"])
-    return download(call.console.readers.start(task).result(), f"{kept.id}-waiver-request.md")
+    stored = deployments.load(call)
+    task = partial(tasks.waiver_letter, stored.known.reading, call.console.question(), clause=call["clause"])
+    return download(call.console.readers.start(task).result(), f"{stored.id}-waiver-request.md")
 
 
 def _edit(call: Call) -> Response:
-    kept = deployments.load(call)
-    written = _WRITTEN._replace(default=learning.to_edit(kept.known, deployments.advice_for(call, kept.known).deployment_file()))
+    stored = deployments.load(call)
+    written = _WRITTEN._replace(default=learning.to_edit(stored.known, deployments.advice_for(call, stored.known).deployment_file()))
     name, owner = (
-        NAME._replace(default=kept.name, required=True),
-        deployments.owner_field(call)._replace(default=deployments.owner_of(call, kept.id)),
+        NAME._replace(default=stored.name, required=True),
+        deployments.owner_field(call)._replace(default=deployments.owner_of(call, stored.id)),
     )
-    return show(call, "deployment_edit", written=written, name=name, owner=owner, sure=SURE, **in_frame(call, kept))
+    return show(call, "deployment_edit", written=written, name=name, owner=owner, sure=SURE, **in_frame(call, stored))
 
 
 def _set_owner(call: Call) -> Response:
@@ -159,13 +165,13 @@ def _set_owner(call: Call) -> Response:
 
 
 def _save_edit(call: Call) -> Kept:
-    kept = deployments.load(call, number=call["reading"])
+    stored = deployments.load(call, number=call["reading"])
     written = learning.read_files(call, [("edited.yaml", call["written"].encode())])
     named = written.reading.deployment.name[: NAME.most]
-    changed = kept._replace(
-        name=kept.name if named == tasks.UNNAMED else named, known=learning.edited(kept.known, written, text=call["written"])
+    changed = stored._replace(
+        name=stored.name if named == tasks.UNNAMED else named, known=learning.edited(stored.known, written, text=call["written"])
     )
-    return deployments.save_changed(call, kept, changed, how="edited")
+    return deployments.save_changed(call, stored, changed, how="edited")
 
 
 def _delete(call: Call) -> Response:
@@ -174,37 +180,37 @@ def _delete(call: Call) -> Response:
 
 
 def _plan(call: Call) -> Response:
-    kept = deployments.load(call)
+    stored = deployments.load(call)
     if call.refused and call.request.method == "POST":
         # An answer was refused, not the plan.
         call = replace(call, given={"until": "", "order": False})
-    report = dict(deployments.plan(call, kept) or {}) if call.given else {}
-    left, deployment = json.loads(report.pop(tasks.LEFT_OPEN, "[[], []]")), kept.known.reading.deployment
+    report = dict(deployments.plan(call, stored) or {}) if call.given else {}
+    left, deployment = json.loads(report.pop(tasks.LEFT_OPEN, "[[], []]")), stored.known.reading.deployment
     values = {
-        "questions": question_forms([Asked(*asked) for asked in left[0]], deployment, kept.known.nobody_knows),
+        "questions": question_forms([Asked(*asked) for asked in left[0]], deployment, stored.known.nobody_knows),
         "assumptions": with_forms([Assumed(*entry) for entry in left[1]], deployment),
-        "target": _target(kept, "plan"),
+        "target": _target(stored, "plan"),
         "options": (UNTIL, ORDER),
     }
-    return show_report(call, report or None, template="deployment_plan", name=f"{kept.id}-plan", **values, **in_frame(call, kept))
+    return show_report(call, report or None, template="deployment_plan", name=f"{stored.id}-plan", **values, **in_frame(call, stored))
 
 
 def _timeline(call: Call) -> Response:
-    kept = deployments.load(call)
+    stored = deployments.load(call)
     return show_report(
         call,
-        None if call.refused else deployments.timeline(call, kept),
+        None if call.refused else deployments.timeline(call, stored),
         template="deployment_frame",
-        name=f"{kept.id}-timeline",
+        name=f"{stored.id}-timeline",
         options=(),
-        **in_frame(call, kept),
+        **in_frame(call, stored),
     )
 
 
 def _report(call: Call) -> Response:
-    kept = deployments.load(call)
-    report = call.console.report(("verdicts", kept.digest), partial(tasks.verdicts, kept.known.reading, call.console.question()))
-    return show_report(call, report, template="deployment_frame", name=kept.id, options=(), **in_frame(call, kept))
+    stored = deployments.load(call)
+    report = call.console.report(("verdicts", stored.digest), partial(tasks.verdicts, stored.known.reading, call.console.question()))
+    return show_report(call, report, template="deployment_frame", name=stored.id, options=(), **in_frame(call, stored))
 
 
 _TABS: dict[str, Handler] = {"evidence": _evidence, "plan": _plan, "history": _history, "waivers": _waivers}

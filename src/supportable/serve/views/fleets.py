@@ -97,7 +97,7 @@ def _answer(call: Call) -> Response:
         return _report(call, kind="check")
     fleet = fleets.load(call)
     values = overview.progress(call, fleet.id) | overview.standing(call, {"fleet": fleet.id}, ends=5)
-    chosen, database = systems.selected(call, values["asked"]), call.database
+    chosen, database = systems.selected(call, values["filters"]), call.database
     reading = sources.notes_of(database, sources.Source(call.who.tenant, fleet=fleet.id))
     values |= {"notes": reading.notes, "headline": _headline(values["counts"], reading.noun)}
     values["problems"] = overview.problems(call, chosen)
@@ -122,10 +122,10 @@ def _forecast(call: Call) -> Response:
     if call.sent.get("save"):
         return _report(call, kind="forecast")
     fleet = fleets.load(call)
-    values, asked, until = overview.progress(call, fleet.id), {"fleet": fleet.id}, call.given.get("until")
-    chart = overview.chart(call, systems.selected(call, asked)._replace(days=("", until) if until else None))
+    values, filters, until = overview.progress(call, fleet.id), {"fleet": fleet.id}, call.given.get("until")
+    chart = overview.chart(call, systems.selected(call, filters)._replace(days=("", until) if until else None))
     field = UNTIL._replace(help="If it is empty, this page shows all dates, and a saved report covers three years.")
-    return _refreshing(show(call, "fleet_forecast", fleet=fleet, chart=chart, asked=asked, until=field, **values), values["pending"])
+    return _refreshing(show(call, "fleet_forecast", fleet=fleet, chart=chart, filters=filters, until=field, **values), values["pending"])
 
 
 def _report(call: Call, *, kind: str) -> Response:

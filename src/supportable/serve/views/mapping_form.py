@@ -264,5 +264,5 @@ def mended(fleet: Fleet, entered: Mapping[str, Any]) -> str:
     _follow_key(mapping, _read(fleet.mapping))
     if mapping == _read(fleet.mapping):
         return fleet.mapping
-    kept = {key: value for key, value in mapping.items() if value}
-    return str(yaml.dump(kept, Dumper=_Writer, sort_keys=False, allow_unicode=True, width=1_000))
+    non_empty = {key: value for key, value in mapping.items() if value}
+    return str(yaml.dump(non_empty, Dumper=_Writer, sort_keys=False, allow_unicode=True, width=1_000))

@@ -76,12 +76,12 @@ def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any
     return {"pending": pending, "fleet_names": names}
 
 
-def standing(call: Call, asked: Mapping[str, str], *, ends: int) -> dict[str, Any]:
+def standing(call: Call, filters: Mapping[str, str], *, ends: int) -> dict[str, Any]:
     """Return the statuses, end-of-support dates and recent changes of the systems that match a filter."""
-    chosen = systems.selected(call, asked)
-    soon = selection.statuses(call.database, systems.selected(call, {**asked, "ends": f"{systems.SOON_DAYS}d"}))
+    chosen = systems.selected(call, filters)
+    soon = selection.statuses(call.database, systems.selected(call, {**filters, "ends": f"{systems.SOON_DAYS}d"}))
     return {
-        "asked": asked,
+        "filters": filters,
         "counts": selection.statuses(call.database, chosen),
         "soon": sum(soon.values()),
         "chart": chart(call, chosen, most=ends, detailed=2),

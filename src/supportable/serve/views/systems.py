@@ -38,42 +38,42 @@ def _ends_in_words(ends: str) -> str:
     return f"in {_MONTHS[int(ends[5:7]) - 1]} {ends[:4]}" if len(ends) > len("2027") else f"in {ends}"
 
 
-def _in_words(asked: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, str]:
+def _in_words(filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, str]:
     """Return a label for each part of a filter."""
     words = {
-        "status": STATUSES.get(asked.get("status", ""), ""),
-        "ends": f"Support ends {_ends_in_words(asked['ends'])}" if "ends" in asked else "",
-        "fleet": f"Fleet: {fleet_names.get(asked.get('fleet', ''), asked.get('fleet'))}",
-        "owner": f"Owner: {asked.get('owner')}",
-        "name": f"Name: {asked.get('name')}",
+        "status": STATUSES.get(filters.get("status", ""), ""),
+        "ends": f"Support ends {_ends_in_words(filters['ends'])}" if "ends" in filters else "",
+        "fleet": f"Fleet: {fleet_names.get(filters.get('fleet', ''), filters.get('fleet'))}",
+        "owner": f"Owner: {filters.get('owner')}",
+        "name": f"Name: {filters.get('name')}",
         "kept": "Saved deployments",
-        "change": f"Change: {asked.get('change')}",
+        "change": f"Change: {filters.get('change')}",
         "plan": "In one line of the plan",
         "run": "Changed in the same run",
     }
-    return {name: words.get(name, value) for name, value in asked.items()}
+    return {name: words.get(name, value) for name, value in filters.items()}
 
 
-def _choices(call: Call, asked: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, dict[str, str]]:
+def _choices(call: Call, filters: Mapping[str, str], fleet_names: Mapping[str, str]) -> dict[str, dict[str, str]]:
     """Return the options of each list in the filter form, including the current selection."""
-    every = systems.selected(call, {})._replace(every_row="fleet" in asked)
+    every = systems.selected(call, {})._replace(every_row="fleet" in filters)
     found = {kind: selection.choices(call.database, every, kind, CHOICES_MAX) for kind in ("owner", PRODUCT, END, PROBLEM)}
-    ends = dict.fromkeys(("30d", "90d", "365d", *(day[:7] for day in found.pop(END)), *filter(None, [asked.get("ends")])))
-    lists = {name: {value: value for value in (*values, *filter(None, [asked.get(name)]))} for name, values in found.items()}
+    ends = dict.fromkeys(("30d", "90d", "365d", *(day[:7] for day in found.pop(END)), *filter(None, [filters.get("ends")])))
+    lists = {name: {value: value for value in (*values, *filter(None, [filters.get(name)]))} for name, values in found.items()}
     return {**lists, "status": dict(STATUSES), "ends": {period: _ends_in_words(period) for period in ends}, "fleet": dict(fleet_names)}
 
 
 def _table(call: Call) -> Response:
-    chosen, asked = systems.selected(call), systems.filter_of(call)
+    chosen, filters = systems.selected(call), systems.filter_of(call)
     values = overview.progress(call, call["fleet"])
-    values |= {"asked": asked, "chosen": chosen, "told": _in_words(asked, values["fleet_names"])}
+    values |= {"filters": filters, "chosen": chosen, "filter_labels": _in_words(filters, values["fleet_names"])}
     if call["save"]:
         return _saved(call, chosen, values | {"counts": selection.statuses(call.database, chosen)})
     chosen = selection.narrowed(call.database, chosen)
     values["counts"] = counts = selection.statuses(call.database, chosen, most=COUNTED_MAX + 1)
     values["more_than"] = COUNTED_MAX if chosen.common_name and sum(counts.values()) > COUNTED_MAX else 0
     rows, following = systems.page_of(call, chosen, ROWS)
-    choices = _choices(call, asked, values["fleet_names"])
+    choices = _choices(call, filters, values["fleet_names"])
     return show(call, "systems", rows=rows, following=following, later=bool(call["after"]), choices=choices, **values)
 
 
@@ -105,7 +105,7 @@ def _one(call: Call) -> Response:
     own = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
     history = changes.changes(call.database, own, limit=overview.SHOWN)
     about = {"export": known.reading.read[0][0], "history": history}
-    return show(call, "system", **values, **about, row=system, kept_as=systems.kept_as(call, system))
+    return show(call, "system", **values, **about, row=system, saved_as=systems.kept_as(call, system))
 
 
 def _plan(call: Call) -> Response:
@@ -121,19 +121,28 @@ def _keep(call: Call) -> Response:
 
 
 def _changes(call: Call) -> Response:
-    values, asked = overview.progress(call, call["fleet"]), systems.filter_of(call)
+    values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
     rows = changes.changes(call.database, systems.selected(call), after="".join(systems.from_cursor(call["after"], 1)), limit=ROWS + 1)
     following = systems.cursor(rows[ROWS - 1].id) if rows[ROWS:] else ""
-    told = _in_words(asked, values["fleet_names"])
-    return show(call, "changes", rows=rows[:ROWS], following=following, later=bool(call["after"]), asked=asked, told=told, **values)
+    filter_labels = _in_words(filters, values["fleet_names"])
+    return show(
+        call,
+        "changes",
+        rows=rows[:ROWS],
+        following=following,
+        later=bool(call["after"]),
+        filters=filters,
+        filter_labels=filter_labels,
+        **values,
+    )
 
 
 def _calendar(call: Call) -> Response:
     if call["save"]:
         return download(endings.calendar(call), "ends-of-support.ics")
-    values, asked = overview.progress(call, call["fleet"]), systems.filter_of(call)
+    values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
     chart = overview.chart(call, systems.selected(call))
-    return show(call, "calendar", chart=chart, asked=asked, told=_in_words(asked, values["fleet_names"]), **values)
+    return show(call, "calendar", chart=chart, filters=filters, filter_labels=_in_words(filters, values["fleet_names"]), **values)
 
 
 _NARROW = (Input("name", "Name", most=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
